@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 
 import requests
 
+from node.contract.pools import CONTENT_DIGITS
 from tests.crash import operator
 from tests.crash.world import World, differences, world
 from tests.e2e import history
@@ -22,7 +23,7 @@ from tests.soak.changes import Asked, Change, Fault
 from tests.stack.harness import REGION
 
 JOIN_SECONDS = 420.0
-_DRAWN = re.compile(r"(dev-web-[a-z])-[a-z0-9]{4}\b")
+_SUFFIXED = re.compile(rf"(dev-web-(?:[a-z]|[0-9a-f]{{{CONTENT_DIGITS}}}))-[a-z0-9]{{4}}\b")
 MORE_MEMORY_MB = 15.0
 """An agent that has lived through it all may have grown by so much."""
 
@@ -146,10 +147,14 @@ def _struck(life: Site, change: Change) -> Iterator[None]:
 
 
 def _standing(life: Site) -> World:
-    """Workers, whose names Google draws, are counted."""
+    return counted(world(life.folder / "cloud" / "simulator.sqlite"))
+
+
+def counted(there: World) -> World:
+    """Workers and templates never get a former name again, so they are counted without their suffixes."""
     found: World = {}
-    for kind, names in world(life.folder / "cloud" / "simulator.sqlite").items():
-        alike = Counter(_DRAWN.sub(r"\1-*", name) for name in names)
+    for kind, names in there.items():
+        alike = Counter(_SUFFIXED.sub(r"\1", name) for name in names)
         found[kind] = [f"{name} #{number}" for name, many in alike.items() for number in range(1, many + 1)]
     return found
 
