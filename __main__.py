@@ -68,6 +68,7 @@ foundation = Foundation(
     api_address=endpoint.address,
     api_internal_address=endpoint.internal_address,
     rights=cloud.rights if cloud else (),
+    recorded_keys=standing.keys,
 )
 replicas = [MasterReplica(spec, foundation, within) for spec in config.replicas]
 

@@ -32,6 +32,8 @@ class Foundation:
     """Only if there is also a public one."""
     rights: Sequence[pulumi.Resource] = ()
     """What masters need in the project before they boot."""
+    recorded_keys: frozenset[str] = frozenset()
+    """The logical names of the private keys in the last state."""
 
     @property
     def inside_address(self) -> pulumi.Output[str]:

@@ -1,4 +1,8 @@
-"""The certificates of one replica."""
+"""The certificates of one replica, and its keys: one for each authority.
+
+More keys would separate nothing, because all are in one secret and one folder. A master of release 0.1.0 has a key for each
+certificate, and keeps them until their authority is rotated.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +13,7 @@ import pulumi
 from components.config import ReplicaSpec
 from components.foundation import Foundation
 from components.pki.authority import CLIENT, PEER, SERVER, Leaf
+from components.pki.generations import Generations
 
 KUBERNETES_NAMES = (
     "kubernetes",
@@ -33,6 +38,32 @@ def issue_leaves(
         *KUBERNETES_NAMES,
         *([dns_name.rstrip(".")] if dns_name else []),
     ]
+
+    def key_of(leaf: Leaf, authority: Generations, stem: str) -> Leaf | None:
+        return None if authority.key_name(f"{name}-{stem}") in on.recorded_keys else leaf
+
+    etcd_server = trust.client_ca.issue(
+        f"{name}-etcd-server",
+        common_name=name,
+        uses=SERVER,
+        parent=parent,
+        dns_names=[name, "localhost"],
+        ip_addresses=[own_address, "127.0.0.1"],
+    )
+    apiserver = pki.cluster_ca.issue(
+        f"{name}-apiserver",
+        common_name="kube-apiserver",
+        uses=SERVER,
+        parent=parent,
+        dns_names=api_names,
+        ip_addresses=[
+            *config.api.extra_addresses,
+            *([on.api_internal_address] if on.api_internal_address else []),
+            on.api_address,
+            own_address,
+            service_address,
+        ],
+    )
     return {
         "etcd-peer": trust.peer_ca.issue(
             f"{name}-etcd-peer",
@@ -42,37 +73,22 @@ def issue_leaves(
             dns_names=[name],
             ip_addresses=[own_address],
         ),
-        "etcd-server": trust.client_ca.issue(
-            f"{name}-etcd-server",
-            common_name=name,
-            uses=SERVER,
-            parent=parent,
-            dns_names=[name, "localhost"],
-            ip_addresses=[own_address, "127.0.0.1"],
-        ),
+        "etcd-server": etcd_server,
         "etcd-client": trust.client_ca.issue(
-            f"{name}-etcd-client", common_name=f"apiserver-{name}", uses=CLIENT, parent=parent
-        ),
-        "apiserver": pki.cluster_ca.issue(
-            f"{name}-apiserver",
-            common_name="kube-apiserver",
-            uses=SERVER,
+            f"{name}-etcd-client",
+            common_name=f"apiserver-{name}",
+            uses=CLIENT,
             parent=parent,
-            dns_names=api_names,
-            ip_addresses=[
-                *config.api.extra_addresses,
-                *([on.api_internal_address] if on.api_internal_address else []),
-                on.api_address,
-                own_address,
-                service_address,
-            ],
+            key_of=key_of(etcd_server, trust.client_ca, "etcd-client"),
         ),
+        "apiserver": apiserver,
         "apiserver-kubelet-client": pki.cluster_ca.issue(
             f"{name}-apiserver-kubelet-client",
             common_name=f"kube-apiserver-kubelet-client-{name}",
             organization="system:masters",
             uses=CLIENT,
             parent=parent,
+            key_of=key_of(apiserver, pki.cluster_ca, "apiserver-kubelet-client"),
         ),
         "kubelet": pki.cluster_ca.issue(
             f"{name}-kubelet",
@@ -82,5 +98,6 @@ def issue_leaves(
             parent=parent,
             dns_names=[node_name],
             ip_addresses=[own_address],
+            key_of=key_of(apiserver, pki.cluster_ca, "kubelet"),
         ),
     }

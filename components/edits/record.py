@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from components.config import StackConfig
-from components.pki.generations import numbered
+from components.pki.authority import numbered
 from components.standing.facts import Standing
 from components.standing.stages import Numbers
 from components.wording import listed

@@ -3,6 +3,9 @@
 Keys are ECDSA P-256: as strong as RSA 3072, and a hundred times faster to create. A leaf is valid for a year, and the first
 update in its last 60 days renews it (`early_renewal_hours`). An authority is valid for ten years and isn't renewed early: a
 new one must be trusted everywhere before it issues, which one update can't do.
+
+A leaf keeps its key when it is renewed, and gets another one with each generation of its authority. Certificates are public,
+so a rotation that certified a stolen key again would leave the thief in.
 """
 
 from __future__ import annotations
@@ -49,10 +52,11 @@ class CertificateAuthority(pulumi.ComponentResource):
         common_name: str,
         opts: pulumi.ResourceOptions | None = None,
         *,
+        generation: int,
         protected: bool = False,
     ) -> None:
         super().__init__("ha-masters:index:CertificateAuthority", name, {"commonName": common_name}, opts)
-        self._name = name
+        self._generation = generation
         self._key = private_key(f"{name}-key", self, protected=protected)
         certificate = tls.SelfSignedCert(
             f"{name}-cert",
@@ -68,6 +72,10 @@ class CertificateAuthority(pulumi.ComponentResource):
         self.expires = certificate.validity_end_time
         self.register_outputs({"certificatePem": self.certificate_pem, "expires": self.expires})
 
+    def key_name(self, leaf: str) -> str:
+        """Returns the logical name of a leaf's own key."""
+        return numbered(f"{leaf}-key", self._generation)
+
     def issue(
         self,
         name: str,
@@ -78,12 +86,15 @@ class CertificateAuthority(pulumi.ComponentResource):
         organization: str | None = None,
         dns_names: Sequence[pulumi.Input[str]] = (),
         ip_addresses: Sequence[pulumi.Input[str]] = (),
+        key_of: Leaf | None = None,
     ) -> Leaf:
-        """Returns a leaf of this authority. Its resources are children of `parent` and named after `name`."""
-        key = private_key(f"{name}-key", parent)
+        """Returns a leaf of this authority. Its resources are children of `parent` and named after `name`. It has a key of
+        its own, or the `key_of` another leaf.
+        """
+        key_pem = key_of.key_pem if key_of else private_key(self.key_name(name), parent).private_key_pem
         request = tls.CertRequest(
             f"{name}-csr",
-            private_key_pem=key.private_key_pem,
+            private_key_pem=key_pem,
             subject=tls.CertRequestSubjectArgs(common_name=common_name, organization=organization),
             dns_names=list(dns_names) or None,
             ip_addresses=list(ip_addresses) or None,
@@ -99,7 +110,12 @@ class CertificateAuthority(pulumi.ComponentResource):
             early_renewal_hours=LEAF_EARLY_RENEWAL_DAYS * 24,
             opts=pulumi.ResourceOptions(parent=parent),
         )
-        return Leaf(name, key.private_key_pem, certificate.cert_pem, certificate.validity_end_time)
+        return Leaf(name, key_pem, certificate.cert_pem, certificate.validity_end_time)
+
+
+def numbered(name: str, generation: int) -> str:
+    """The logical name of a generation's resources. The first generation has no suffix."""
+    return name if generation == 1 else f"{name}-{generation}"
 
 
 def private_key(name: str, parent: pulumi.Resource, *, protected: bool = False) -> tls.PrivateKey:

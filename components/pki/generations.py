@@ -14,13 +14,13 @@ from collections.abc import Sequence
 import pulumi
 import pulumi_tls as tls
 
-from components.pki.authority import CertificateAuthority, private_key
+from components.pki.authority import CertificateAuthority, numbered, private_key
 from node.contract.authorities import common_name
 
 
 class Generations:
     """`certificate_pem` has all trusted generations, the oldest first, so it doesn't depend on which of them issues.
-    `issuing_pem`, `key_pem` and `issue` belong to the one that does.
+    `issuing_pem`, `key_pem`, `issue` and `key_name` belong to the one that does.
     """
 
     def __init__(
@@ -39,6 +39,7 @@ class Generations:
                 numbered(name, number),
                 common_name(cluster, authority, number),
                 opts,
+                generation=number,
                 protected=protected and alone(numbers),
             )
             for number in sorted(numbers)
@@ -46,7 +47,8 @@ class Generations:
         self.all: tuple[CertificateAuthority, ...] = tuple(by_number.values())
         self.certificate_pem = joined([each.certificate_pem for each in self.all])
         issuing = by_number[numbers[0]]
-        self.issuing_pem, self.key_pem, self.issue = issuing.certificate_pem, issuing.key_pem, issuing.issue
+        self.issuing_pem, self.key_pem = issuing.certificate_pem, issuing.key_pem
+        self.issue, self.key_name = issuing.issue, issuing.key_name
 
 
 class TokenKeys:
@@ -73,11 +75,6 @@ def keys(
 
 def alone(numbers: Sequence[int]) -> bool:
     return len(numbers) == 1
-
-
-def numbered(name: str, generation: int) -> str:
-    """The logical name of a generation's resources. The first generation has no suffix."""
-    return name if generation == 1 else f"{name}-{generation}"
 
 
 def joined(pems: Sequence[pulumi.Output[str]]) -> pulumi.Output[str]:

@@ -142,8 +142,10 @@ class _Cloud(Mocks):
                 outputs |= {"certPem": f"certificate {args.name}", "validityEndTime": "2027-11-21T00:00:00Z"}
         return f"{args.name}-id", outputs
 
-    def __init__(self, standing: Sequence[str], disks: Sequence[str], pools: Sequence[str]) -> None:
-        self.standing, self.disks, self.pools = standing, disks, pools
+    def __init__(
+        self, standing: Sequence[str], disks: Sequence[str], pools: Sequence[str], keys: Sequence[str]
+    ) -> None:
+        self.standing, self.disks, self.pools, self.keys = standing, disks, pools, keys
 
     def call(self, args: MockCallArgs) -> dict[str, Any]:
         if args.token == "gcp:dns/getManagedZone:getManagedZone":
@@ -179,7 +181,7 @@ class _Cloud(Mocks):
             for pool in self.pools
         }
         keys = (
-            {f"::{name}": {"type": "tls:index/privateKey:PrivateKey"} for name in KEYS}
+            {f"::{name}": {"type": "tls:index/privateKey:PrivateKey"} for name in (*KEYS, *self.keys)}
             if state | disks
             else {}
         )
@@ -206,14 +208,16 @@ def run_program(
     disks: Sequence[str] = (),
     failing: str = "",
     pools: Sequence[str] = (),
+    keys: Sequence[str] = (),
 ) -> Run:
     """Runs `__main__.py` with this config (`ha-masters:replicas` and so on, JSON where a value isn't a string).
 
     `standing` are the identities whose machines the state holds already, `disks` those whose data disk it holds, `pools` the
-    names of pools whose template it holds. Of a resource that is `failing` the engine says so, as in an update with
-    `--continue-on-error`: what waits for it, recorded or not, is never registered. Such a run has no outputs.
+    names of pools whose template it holds, `keys` the private keys that it holds beside the authorities'. Of a resource
+    that is `failing` the engine says so, as in an update with `--continue-on-error`: what waits for it, recorded or not, is
+    never registered. Such a run has no outputs.
     """
-    recorder = _Recorder(_Cloud(standing, disks, pools), failing)
+    recorder = _Recorder(_Cloud(standing, disks, pools, keys), failing)
     asyncio.set_event_loop(asyncio.new_event_loop())
     mocks.set_mocks(recorder.mocks, project="ha-masters", stack="test", preview=False, monitor=recorder)
     SETTINGS.callbacks = mock.Mock()  # The engine's calls of hooks, which mocks have none of.

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from tests.components.recording import Run, run_program
+from tests.components.stacks import stack
 
 MASTERS = [{"name": "m1", "zone": "europe-west1-b"}, {"name": "m2", "zone": "europe-west1-c"}]
 
@@ -49,6 +50,35 @@ def test_an_authority_in_its_stages(plain: Run, name: str, stem: str, leaf: str,
     assert [secret(each)[bundle] for each in (plain, both, other)] == [first, first + second, first + second]
     issuers = [each[f"{leaf}-cert"].inputs["caCertPem"] for each in (plain, both, other)]
     assert issuers == [first, first, second]
+
+
+def certified(of: Run) -> dict[str, set[str]]:
+    """The keys of all leaves, by the certificate of their issuer."""
+    found: dict[str, set[str]] = {}
+    for name, request in of.resources.items():
+        if name.endswith("-csr"):
+            issuer = of[f"{name.removesuffix('-csr')}-cert"].inputs["caCertPem"]
+            found.setdefault(issuer, set()).add(request.inputs["privateKeyPem"]["value"])
+    return found
+
+
+@pytest.mark.parametrize("name", ["cluster", "etcdPeers", "etcdClients", "frontProxy"])
+def test_a_new_generation_certifies_no_key_that_may_be_stolen(plain: Run, name: str) -> None:
+    before, issuing, alone = (certified(each) for each in (plain, run(**{name: [2, 1]}), run(**{name: [2]})))
+    (new,) = issuing.keys() - before.keys()
+    assert all(issuing[new].isdisjoint(keys) for keys in before.values())
+    assert alone == issuing
+
+
+def test_a_master_has_one_key_for_each_authority(plain: Run) -> None:
+    own = [key for keys in certified(plain).values() for key in keys if "m1-b" in key]
+    assert sorted(own) == [f"key of m1-b-{stem}-key" for stem in ("apiserver", "etcd-peer", "etcd-server")]
+
+
+def test_a_master_keeps_the_keys_that_it_has() -> None:
+    stems = ("etcd-client", "apiserver-kubelet-client", "kubelet")
+    files = secret(run_program(stack(1), ["m1-b"], keys=[f"m1-b-{stem}-key" for stem in stems]))
+    assert [files[f"{stem}.key"] for stem in stems] == [f"key of m1-b-{stem}-key" for stem in stems]
 
 
 def test_keys_of_tokens_in_their_stages() -> None:

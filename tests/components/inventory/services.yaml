@@ -53,7 +53,6 @@ children:
     m1-b-apiserver-key: tls:index/privateKey:PrivateKey
     m1-b-apiserver-kubelet-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-apiserver-kubelet-client-csr: tls:index/certRequest:CertRequest
-    m1-b-apiserver-kubelet-client-key: tls:index/privateKey:PrivateKey
     m1-b-data: gcp:compute/disk:Disk
     m1-b-data-departure-guard: pulumi-python:dynamic/ha-masters:DataGuard
     m1-b-data-guard: pulumi-python:dynamic/ha-masters:DataGuard
@@ -62,7 +61,6 @@ children:
     m1-b-disk-turn: pulumi-python:dynamic/ha-masters:DiskTurn
     m1-b-etcd-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-etcd-client-csr: tls:index/certRequest:CertRequest
-    m1-b-etcd-client-key: tls:index/privateKey:PrivateKey
     m1-b-etcd-peer-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-etcd-peer-csr: tls:index/certRequest:CertRequest
     m1-b-etcd-peer-key: tls:index/privateKey:PrivateKey
@@ -71,7 +69,6 @@ children:
     m1-b-etcd-server-key: tls:index/privateKey:PrivateKey
     m1-b-kubelet-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-kubelet-csr: tls:index/certRequest:CertRequest
-    m1-b-kubelet-key: tls:index/privateKey:PrivateKey
     m1-b-machine-guard: pulumi-python:dynamic/ha-masters:MachineGuard
     m1-b-ready: pulumi-python:dynamic/ha-masters:ReplicaReady
     m1-b-secret: gcp:secretmanager/secret:Secret
@@ -195,5 +192,5 @@ counts:
   pulumi:index:Stash: 1
   tls:index/certRequest:CertRequest: 10
   tls:index/locallySignedCert:LocallySignedCert: 10
-  tls:index/privateKey:PrivateKey: 17
+  tls:index/privateKey:PrivateKey: 14
   tls:index/selfSignedCert:SelfSignedCert: 5

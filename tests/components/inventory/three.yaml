@@ -54,7 +54,6 @@ children:
     m1-b-apiserver-key: tls:index/privateKey:PrivateKey
     m1-b-apiserver-kubelet-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-apiserver-kubelet-client-csr: tls:index/certRequest:CertRequest
-    m1-b-apiserver-kubelet-client-key: tls:index/privateKey:PrivateKey
     m1-b-data: gcp:compute/disk:Disk
     m1-b-data-departure-guard: pulumi-python:dynamic/ha-masters:DataGuard
     m1-b-data-guard: pulumi-python:dynamic/ha-masters:DataGuard
@@ -63,7 +62,6 @@ children:
     m1-b-disk-turn: pulumi-python:dynamic/ha-masters:DiskTurn
     m1-b-etcd-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-etcd-client-csr: tls:index/certRequest:CertRequest
-    m1-b-etcd-client-key: tls:index/privateKey:PrivateKey
     m1-b-etcd-peer-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-etcd-peer-csr: tls:index/certRequest:CertRequest
     m1-b-etcd-peer-key: tls:index/privateKey:PrivateKey
@@ -72,7 +70,6 @@ children:
     m1-b-etcd-server-key: tls:index/privateKey:PrivateKey
     m1-b-kubelet-cert: tls:index/locallySignedCert:LocallySignedCert
     m1-b-kubelet-csr: tls:index/certRequest:CertRequest
-    m1-b-kubelet-key: tls:index/privateKey:PrivateKey
     m1-b-machine-guard: pulumi-python:dynamic/ha-masters:MachineGuard
     m1-b-ready: pulumi-python:dynamic/ha-masters:ReplicaReady
     m1-b-secret: gcp:secretmanager/secret:Secret
@@ -87,7 +84,6 @@ children:
     m2-c-apiserver-key: tls:index/privateKey:PrivateKey
     m2-c-apiserver-kubelet-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m2-c-apiserver-kubelet-client-csr: tls:index/certRequest:CertRequest
-    m2-c-apiserver-kubelet-client-key: tls:index/privateKey:PrivateKey
     m2-c-data: gcp:compute/disk:Disk
     m2-c-data-departure-guard: pulumi-python:dynamic/ha-masters:DataGuard
     m2-c-data-guard: pulumi-python:dynamic/ha-masters:DataGuard
@@ -96,7 +92,6 @@ children:
     m2-c-disk-turn: pulumi-python:dynamic/ha-masters:DiskTurn
     m2-c-etcd-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m2-c-etcd-client-csr: tls:index/certRequest:CertRequest
-    m2-c-etcd-client-key: tls:index/privateKey:PrivateKey
     m2-c-etcd-peer-cert: tls:index/locallySignedCert:LocallySignedCert
     m2-c-etcd-peer-csr: tls:index/certRequest:CertRequest
     m2-c-etcd-peer-key: tls:index/privateKey:PrivateKey
@@ -105,7 +100,6 @@ children:
     m2-c-etcd-server-key: tls:index/privateKey:PrivateKey
     m2-c-kubelet-cert: tls:index/locallySignedCert:LocallySignedCert
     m2-c-kubelet-csr: tls:index/certRequest:CertRequest
-    m2-c-kubelet-key: tls:index/privateKey:PrivateKey
     m2-c-machine-guard: pulumi-python:dynamic/ha-masters:MachineGuard
     m2-c-ready: pulumi-python:dynamic/ha-masters:ReplicaReady
     m2-c-secret: gcp:secretmanager/secret:Secret
@@ -120,7 +114,6 @@ children:
     m3-d-apiserver-key: tls:index/privateKey:PrivateKey
     m3-d-apiserver-kubelet-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m3-d-apiserver-kubelet-client-csr: tls:index/certRequest:CertRequest
-    m3-d-apiserver-kubelet-client-key: tls:index/privateKey:PrivateKey
     m3-d-data: gcp:compute/disk:Disk
     m3-d-data-departure-guard: pulumi-python:dynamic/ha-masters:DataGuard
     m3-d-data-guard: pulumi-python:dynamic/ha-masters:DataGuard
@@ -129,7 +122,6 @@ children:
     m3-d-disk-turn: pulumi-python:dynamic/ha-masters:DiskTurn
     m3-d-etcd-client-cert: tls:index/locallySignedCert:LocallySignedCert
     m3-d-etcd-client-csr: tls:index/certRequest:CertRequest
-    m3-d-etcd-client-key: tls:index/privateKey:PrivateKey
     m3-d-etcd-peer-cert: tls:index/locallySignedCert:LocallySignedCert
     m3-d-etcd-peer-csr: tls:index/certRequest:CertRequest
     m3-d-etcd-peer-key: tls:index/privateKey:PrivateKey
@@ -138,7 +130,6 @@ children:
     m3-d-etcd-server-key: tls:index/privateKey:PrivateKey
     m3-d-kubelet-cert: tls:index/locallySignedCert:LocallySignedCert
     m3-d-kubelet-csr: tls:index/certRequest:CertRequest
-    m3-d-kubelet-key: tls:index/privateKey:PrivateKey
     m3-d-machine-guard: pulumi-python:dynamic/ha-masters:MachineGuard
     m3-d-ready: pulumi-python:dynamic/ha-masters:ReplicaReady
     m3-d-secret: gcp:secretmanager/secret:Secret
@@ -224,5 +215,5 @@ counts:
   pulumi:index:Stash: 1
   tls:index/certRequest:CertRequest: 22
   tls:index/locallySignedCert:LocallySignedCert: 22
-  tls:index/privateKey:PrivateKey: 28
+  tls:index/privateKey:PrivateKey: 19
   tls:index/selfSignedCert:SelfSignedCert: 4
