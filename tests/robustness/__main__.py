@@ -26,6 +26,10 @@ from tests.robustness.histories import History, drawn
 from tests.robustness.judging import Verdict
 from tests.robustness.living import live, prepare
 
+_FORKS = get_context("fork")
+_INTERRUPTED = _FORKS.Event()
+"""After Ctrl-C, the pool's processes would go on with the histories that they have been handed already."""
+
 
 def main(arguments: Sequence[str] | None = None) -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.robustness", description=__doc__)
@@ -36,7 +40,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         parser.error("there is nothing to do: name at least one seed, and one job")
     histories = [drawn(seed) for seed in given.seeds]
     prepare(sorted({release for history in histories for release in history.releases}))
-    with ProcessPoolExecutor(given.jobs, get_context("fork")) as jobs:
+    with ProcessPoolExecutor(given.jobs, _FORKS) as jobs:
         verdicts = list(jobs.map(_judged, histories))
     kinds = Counter(fault.kind for history in histories for fault in history.faults)
     kinds["upgrade"] = sum(len(history.releases) - 1 for history in histories)
@@ -52,12 +56,17 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _judged(history: History) -> Verdict:
+    if _INTERRUPTED.is_set():
+        raise KeyboardInterrupt
     began = time.monotonic()
     folder = Path(mkdtemp(prefix=f"robustness-{history.seed}-"))
     words = io.StringIO()  # Agents print what they do.
     try:
         with contextlib.redirect_stdout(words), alone(folder, ensure("etcd") / "etcd") as world:
             verdict = live(world, history, folder / "judged", print)
+    except KeyboardInterrupt:
+        _INTERRUPTED.set()
+        raise
     finally:
         (folder / "words.log").write_text(words.getvalue())
     where = ""
