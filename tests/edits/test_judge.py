@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from types import MappingProxyType
 from typing import Any
 
 import pytest
@@ -17,9 +14,10 @@ from components.edits import Reach, judge
 from components.edits.rollout import rollout
 from components.edits.truth import actual
 from components.preview.announce import plan
-from components.standing.facts import KnownPool, Standing
+from components.standing.facts import Standing
 from components.standing.recorded import standing_of
 from tests.edits import table
+from tests.edits.judged import half, refused
 from tests.edits.table import Edit, edits, living, merged, parsed, standing, stood
 
 
@@ -77,11 +75,6 @@ def test_what_masters_are_made_of_is_read_from_the_state() -> None:
     )
 
 
-def refused(before: dict[str, Any], after: dict[str, Any]) -> dict[str, str]:
-    found = judge(stood(merged(living(), before)), parsed(merged(living(), after)))
-    return {refusal.key: str(refusal) for refusal in found.refusals}
-
-
 @pytest.mark.parametrize(
     ("before", "after", "key", "text"),
     [
@@ -135,151 +128,7 @@ def test_cases_are_refused(before: dict[str, Any], after: dict[str, Any], key: s
     assert text in said[key]
 
 
-def test_case_07_the_plan_names_a_change_of_version() -> None:
-    before, after = stood(living()), parsed(merged(living(), {"kubernetesVersion": "1.36.3"}))
-    text = plan(before, after, judge(before, after))
-    assert '  * kubernetesVersion: "1.35.2" → "1.36.3".' in text
-    assert "the same" not in text
-
-
-def etcd(version: str) -> dict[str, Any]:
-    return {"etcd": {"version": version}}
-
-
-@pytest.mark.parametrize(
-    ("former", "asked", "says"),
-    [
-        pytest.param("3.6.10", "3.7.0", "Go to 3.6.11 or later first", id="one patch too early"),
-        pytest.param("3.7.0", "3.6.13", "Keep a release of 3.7", id="back, all have it"),
-        pytest.param("3.6.11", "3.7.0", "", id="from the first that may"),
-    ],
-)
-def test_etcd_goes_to_its_next_minor_from_a_patch_that_may_and_not_back(
-    former: str, asked: str, says: str
-) -> None:
-    said = refused(etcd(former), etcd(asked))
-    assert list(said) == (["etcd.version"] if says else [])
-    assert says in said.get("etcd.version", "")
-
-
-def test_a_minor_of_etcd_is_told_with_the_window_in_which_it_can_be_taken_back() -> None:
-    [first, *_] = judge(
-        stood(merged(living(), etcd("3.6.13"))), parsed(merged(living(), etcd("3.7.0")))
-    ).notes
-    assert "until the last master has it; then there is no way back to 3.6" in str(first)
-
-
-def test_masters_do_not_go_back_behind_a_pool() -> None:
-    before = {
-        "kubernetesVersion": "1.36.3",
-        "pools": [{"name": "web", "zones": ["europe-west1-b"], "size": 1}],
-    }
-    whole = stood(merged(living(), before))
-    masters = [
-        replace(each, settings={**each.settings, "kubernetesVersion": "1.35.2"}) for each in whole.masters
-    ]
-    pools = tuple(replace(each, exchanged=True) for each in whole.pools)
-    half_back = replace(whole, masters=(*whole.masters[:1], *masters[1:]), pools=pools)
-    config = parsed(merged(living(), {**before, "kubernetesVersion": "1.35.2"}))
-    [refusal] = judge(half_back, config).refusals
-    assert "The nodes of pool web run 1.36.3" in str(refusal)
-    template_only = replace(
-        half_back, pools=tuple(replace(each, exchanged=False) for each in half_back.pools)
-    )
-    assert not judge(template_only, config).refusals, "no node is of it yet"
-
-
 LATER = "projects/debian-cloud/global/images/debian-12-bookworm-v20251111"
-
-
-def half(**settings: Any) -> Standing:
-    """An update that was cut off after the first master had its new settings."""
-    whole = standing()
-    first, *others = whole.masters
-    return replace(whole, masters=(replace(first, settings={**first.settings, **settings}), *others))
-
-
-@pytest.mark.parametrize(
-    ("settings", "asked", "says"),
-    [
-        pytest.param(
-            {"kubernetesVersion": "1.36.3"}, {"kubernetesVersion": "1.36.3"}, "goes on", id="minor: on"
-        ),
-        pytest.param({"kubernetesVersion": "1.36.3"}, {}, "is taken back", id="minor: back"),
-        pytest.param({"kubernetesVersion": "1.34.1"}, {}, "goes on", id="the others have it already"),
-        pytest.param({"etcdVersion": "3.6.8"}, {}, "is taken back", id="etcd: back"),
-    ],
-)
-def test_half_a_change_of_version_goes_on_and_goes_back(
-    settings: dict[str, str], asked: dict[str, Any], says: str
-) -> None:
-    found = judge(half(**settings), parsed(merged(living(), asked)))
-    assert found.refusals == ()
-    assert says in str(found.notes[0])
-
-
-def test_half_a_change_to_a_minor_of_etcd_ends_at_no_patch_that_does_not_get_along_with_it() -> None:
-    whole = stood(merged(living(), etcd("3.6.13")))
-    first, *others = whole.masters
-    cut_off = replace(
-        whole, masters=(replace(first, settings={**first.settings, "etcdVersion": "3.7.0"}), *others)
-    )
-    assert judge(cut_off, parsed(merged(living(), etcd("3.6.13")))).refusals == ()
-    [refusal] = judge(cut_off, parsed(merged(living(), etcd("3.6.8")))).refusals
-    assert "before 3.6.11 may not get along with 3.7" in str(refusal)
-    assert "Set it to 3.6.13" in str(refusal)
-
-
-def test_from_half_a_change_of_version_no_minor_is_skipped() -> None:
-    [refusal] = judge(
-        half(kubernetesVersion="1.34.1"), parsed(merged(living(), {"kubernetesVersion": "1.36.3"}))
-    ).refusals
-    assert "Go on to 1.35.2 first" in str(refusal)
-
-
-def test_from_a_change_of_version_that_did_not_come_through_no_minor_follows() -> None:
-    """The state has the new version only, and a master may still run the former one."""
-    further = parsed(merged(living(), {"kubernetesVersion": "1.36.3"}))
-    [refusal] = judge(unsettled(), further).refusals
-    assert "Go on to 1.35.2 first" in str(refusal)
-
-
-def unsettled(*, recorded: Mapping[str, str] = MappingProxyType({}), **settings: Any) -> Standing:
-    """The state after an update that failed at the last master: it has the new settings of all of them. `recorded` is what
-    the last master's gate has of versions, by default nothing, as in earlier releases.
-    """
-    whole = standing()
-    masters = [replace(each, settings={**each.settings, **settings}) for each in whole.masters]
-    last = replace(masters[-1], settled=False, recorded=recorded)
-    return replace(whole, masters=(*masters[:-1], last))
-
-
-@pytest.mark.parametrize(
-    ("recorded", "asked", "refused"),
-    [
-        pytest.param("1.36.3", "1.37.2", "", id="another change was cut off: a minor up"),
-        pytest.param("1.36.3", "1.35.2", "there is no way back", id="another change was cut off: a minor down"),
-        pytest.param("1.35.2", "1.35.2", "", id="the upgrade was cut off: taken back"),
-        pytest.param("1.35.2", "1.37.2", "Go on to 1.36.3 first", id="the upgrade was cut off: a minor up"),
-    ],
-)  # fmt: skip
-def test_a_sole_master_whose_last_change_was_cut_off_goes_by_what_its_gate_recorded(
-    recorded: str, asked: str, refused: str
-) -> None:
-    whole = unsettled(recorded={"kubernetesVersion": recorded}, kubernetesVersion="1.36.3")
-    [*_, last] = whole.masters
-    sole = {"replicas": ["m3/d"]}
-    found = judge(
-        replace(whole, masters=(last,)), parsed(merged(living(), {**sole, "kubernetesVersion": asked}))
-    )
-    assert bool(found.refusals) == bool(refused), found.refused
-    assert refused in found.refused
-
-
-def test_a_change_of_version_that_did_not_come_through_is_taken_back() -> None:
-    found = judge(unsettled(kubernetesVersion="1.36.3"), parsed(living()))
-    assert found.refusals == ()
-    assert "did not come through: it is taken back" in str(found.notes[0])
 
 
 @pytest.mark.parametrize(
@@ -302,13 +151,6 @@ def test_a_disk_without_its_machine_takes_no_other_edits_than_a_master(
     assert (standing.masters, [each.identity for each in standing.gone]) == ((), ["m1-b"])
     found = judge(standing, parsed(merged(sole, asked)))
     assert [each.key for each in found.refusals] == ([refused] if refused else [])
-
-
-def test_no_further_than_one_minor_is_taken_back() -> None:
-    older = parsed(merged(living(), {"kubernetesVersion": "1.34.1"}))
-    assert [each.key for each in judge(unsettled(kubernetesVersion="1.36.3"), older).refusals] == [
-        "kubernetesVersion"
-    ]
 
 
 @pytest.mark.parametrize(
@@ -339,28 +181,6 @@ def test_what_google_says_counts_where_the_record_says_otherwise() -> None:
     assert "the data of m3 would be deleted" in str(refusal)
 
 
-@pytest.mark.parametrize(
-    ("asked", "refused"), [("1.35.2", False), ("1.36.3", False), ("1.37.2", True), ("1.34.1", True)]
-)
-def test_metadata_that_only_google_has_have_not_served(asked: str, refused: bool) -> None:
-    """The engine was killed before it recorded them."""
-    sole = merged(living(), {"replicas": ["m1/b"]})
-    before = stood(sole)
-    told = json.dumps({**before.masters[0].settings, "kubernetesVersion": "1.36.3"})
-    items = [{"key": "machine-config", "value": told}, {"key": "config-hash", "value": "another"}]
-    real = actual(before, lambda path: {"metadata": {"items": items}} if "/instances/" in path else None)
-    assert not real.masters[0].settled
-    found = judge(real, parsed(merged(sole, {"kubernetesVersion": asked})))
-    assert [each.key for each in found.refusals] == ["kubernetesVersion"] * refused
-
-
-def test_a_master_without_its_machine_skips_no_minor_beside_others() -> None:
-    whole = half(kubernetesVersion="1.34.1")
-    behind = replace(whole, masters=whole.masters[1:], gone=whole.masters[:1])
-    further = parsed(merged(living(), {"kubernetesVersion": "1.36.3"}))
-    assert "Go on to 1.35.2 first" in judge(behind, further).refused
-
-
 def test_what_google_says_of_a_machine_includes_its_options_of_etcd() -> None:
     whole = stood(merged(living(), {"etcd": {"electionTimeoutMs": 800}}))
     items = [
@@ -369,152 +189,6 @@ def test_what_google_says_of_a_machine_includes_its_options_of_etcd() -> None:
     ]
     now = actual(whole, lambda path: {"metadata": {"items": items}} if "/instances/" in path else None)
     assert {master.settings["electionTimeoutMs"] for master in now.masters} == {700}
-
-
-def with_keys(*lists: list[int], settled: bool = True) -> Standing:
-    """Each master with what it was told of `api.encryptionKeys`; the last list is also that of those behind it."""
-    told = [*lists, *[lists[-1]] * 3]
-    masters = tuple(
-        replace(master, api_server={**master.api_server, "encryptionKeys": keys}, settled=settled)
-        for master, keys in zip(standing().masters, told, strict=False)
-    )
-    return replace(standing(), masters=masters)
-
-
-@pytest.mark.parametrize(
-    ("before", "asked", "refused"),
-    [
-        pytest.param(with_keys([1, 2]), [2, 1], "", id="the new key writes"),
-        pytest.param(with_keys([1, 2]), [1], "", id="taken back before it wrote"),
-        pytest.param(with_keys([2, 1]), [1, 2], "", id="taken back"),
-        pytest.param(with_keys([2, 1]), [2], "", id="the old key goes"),
-        pytest.param(with_keys([1, 2]), [2], "Set it to [2, 1] first", id="the one that writes goes"),
-        pytest.param(with_keys([2, 1]), [1], "Set it to [1, 2] first", id="the one that writes goes back"),
-        pytest.param(with_keys([2, 1]), [2, 3], "Set it to [2] first", id="a third"),
-        pytest.param(with_keys([1, 2], settled=False), [2, 1], "Keep [1, 2]", id="not everyone reads by it yet"),
-        pytest.param(with_keys([1, 2], [1]), [1, 2], "", id="cut off, goes on"),
-        pytest.param(with_keys([1, 2], [1]), [1], "", id="cut off, goes back"),
-        pytest.param(with_keys([1, 2], [1]), [2, 1], "Set it to [1] or to [1, 2] first", id="cut off, goes elsewhere"),
-        pytest.param(with_keys([2, 1], [1, 2], settled=False), [2, 1], "", id="cut off as the new one began to write"),
-    ],
-)  # fmt: skip
-def test_an_encryption_key_is_replaced_in_stages(before: Standing, asked: list[int], refused: str) -> None:
-    found = judge(before, parsed(merged(living(), {"api": {"encryptionKeys": asked}})))
-    assert bool(found.refusals) == bool(refused)
-    assert refused in found.refused
-
-
-def with_generations(
-    name: str, *lists: list[int], settled: bool = True, pools: tuple[KnownPool, ...] = ()
-) -> Standing:
-    """Each master with what it was told of an authority; the last list is also that of those behind it."""
-    told = [*lists, *[lists[-1]] * 3]
-    masters = tuple(
-        replace(master, authorities={name: numbers}, settled=settled)
-        for master, numbers in zip(standing().masters, told, strict=False)
-    )
-    return replace(standing(), masters=masters, pools=pools)
-
-
-def web(authorities: int = 2, *, signed_by: int | None = 1, exchanged: bool = True) -> tuple[KnownPool, ...]:
-    groups = {"europe-west1-b": "dev-web-b"}
-    return (KnownPool("web", groups, authorities=authorities, signed_by=signed_by, exchanged=exchanged),)
-
-
-CUT_OFF = "An update was cut off between the two. Set it to [1] or to [1, 2] first, and go on from there"
-
-
-HALF = with_generations("etcdPeers", [1, 2], [1], settled=False)
-
-
-@pytest.mark.parametrize(
-    ("before", "asked", "refused"),
-    [
-        pytest.param(with_generations("etcdPeers", [1]), [1, 2], "", id="both are trusted"),
-        pytest.param(with_generations("etcdPeers", [1, 2]), [2, 1], "", id="the new one issues"),
-        pytest.param(with_generations("etcdPeers", [1, 2]), [1], "", id="taken back before it issued"),
-        pytest.param(with_generations("etcdPeers", [2, 1]), [1, 2], "", id="taken back"),
-        pytest.param(with_generations("etcdPeers", [2, 1]), [2], "", id="the old one goes"),
-        pytest.param(with_generations("etcdPeers", [2]), [2, 3], "", id="the next rotation"),
-        pytest.param(with_generations("etcdPeers", [1]), [2, 1], "Set it to [1, 2] first", id="trust is skipped"),
-        pytest.param(with_generations("etcdPeers", [1, 2]), [2], "Set it to [2, 1] first", id="issue is skipped"),
-        pytest.param(with_generations("etcdPeers", [2, 1]), [1], "Set it to [1, 2] first", id="back in one"),
-        pytest.param(with_generations("etcdPeers", [1]), [2], "Set it to [1, 2] first", id="all at once"),
-        pytest.param(with_generations("etcdPeers", [1]), [3], "Nobody knows generation 3", id="one that nobody has"),
-        pytest.param(with_generations("etcdPeers", [2]), [2, 1], "Nobody knows generation 1", id="one that is gone"),
-        pytest.param(with_generations("etcdPeers", [1, 2]), [2, 3], "Set it to [2, 1] first", id="a third"),
-        pytest.param(with_generations("etcdPeers", [1, 2], settled=False), [2, 1], "did not come through", id="not through"),
-        pytest.param(HALF, [1, 2], "", id="cut off, goes on"),
-        pytest.param(HALF, [1], "", id="cut off, goes back"),
-        pytest.param(HALF, [2, 1], CUT_OFF, id="cut off, goes farther"),
-    ],
-)  # fmt: skip
-def test_an_authority_is_rotated_in_stages(before: Standing, asked: list[int], refused: str) -> None:
-    found = judge(before, parsed(merged(living(), {"authorities": {"etcdPeers": asked}})))
-    assert bool(found.refusals) == bool(refused)
-    assert refused in found.refused
-
-
-@pytest.mark.parametrize(
-    ("name", "pools", "refused"),
-    [
-        pytest.param("cluster", web(), False, id="all trust both"),
-        pytest.param("cluster", web(1), True, id="of a template that trusts one"),
-        pytest.param("cluster", web(exchanged=False), True, id="not yet exchanged"),
-        pytest.param("etcdPeers", web(1), False, id="an authority that workers don't know"),
-    ],
-)
-def test_an_authority_issues_once_workers_trust_it(
-    name: str, pools: tuple[KnownPool, ...], refused: bool
-) -> None:
-    before = with_generations(name, [1, 2], pools=pools)
-    found = judge(before, parsed(merged(living(), {"authorities": {name: [2, 1]}})))
-    keys = {refusal.key for refusal in found.refusals}
-    assert (f"authorities.{name}" in keys) == refused
-
-
-@pytest.mark.parametrize(
-    ("former", "wanted", "pools", "refused"),
-    [
-        pytest.param([1, 2], [2, 1], web(exchanged=False), False, id="whoever calls kubelets trusts both"),
-        pytest.param([2, 1], [2], web(signed_by=2), False, id="all are signed by the second"),
-        pytest.param([2, 1], [2], web(signed_by=1), True, id="of a template from before"),
-        pytest.param([2, 1], [2], web(signed_by=2, exchanged=False), True, id="not yet exchanged"),
-        pytest.param([2, 1], [2], web(signed_by=None), True, id="of a template that nobody understands"),
-        pytest.param([1, 2], [1], web(signed_by=1), False, id="back before the second signed"),
-        pytest.param([1, 2], [1], web(signed_by=2), True, id="back while some are signed by the second"),
-        pytest.param([2, 1], [2], (), False, id="no workers any more"),
-    ],
-)
-def test_who_signs_workers_kubelets_goes_once_they_are_exchanged(
-    former: list[int], wanted: list[int], pools: tuple[KnownPool, ...], refused: bool
-) -> None:
-    asked = {
-        "authorities": {"kubeletServing": wanted},
-        "pools": [{"name": "web", "zones": ["europe-west1-b"], "size": 1}],
-    }
-    found = judge(with_generations("kubeletServing", former, pools=pools), parsed(merged(living(), asked)))
-    said = [str(each) for each in found.refusals if each.key == "authorities.kubeletServing"]
-    assert bool(said) == refused
-    assert all("Workers of web may serve with certificates that generation" in each for each in said)
-
-
-def test_a_pool_that_stands_still_may_leave_with_the_authority_of_its_kubelets() -> None:
-    """Without pools, the config takes one generation alone."""
-    before = with_generations("kubeletServing", [2, 1], pools=web(exchanged=False))
-    found = judge(before, parsed(merged(living(), {"authorities": {"kubeletServing": [2]}})))
-    assert [each for each in found.refusals if each.key == "authorities.kubeletServing"] == []
-
-
-@pytest.mark.parametrize(("ends", "begins"), [("cluster", "etcdPeers"), ("etcdPeers", "cluster")])
-def test_of_two_authorities_one_changes_at_a_time(ends: str, begins: str) -> None:
-    """The one in rotation ends first, whatever their order."""
-    before = with_generations(ends, [2, 1])
-    asked = {"authorities": {ends: [2], begins: [1, 2]}}
-    assert judge(before, parsed(merged(living(), asked))).refused.splitlines()[1] == (
-        f"  - ha-masters:authorities.{begins}: [1] can't become [1, 2]. authorities.{ends} changes with the same update. "
-        "Leave it at [1] until that is through: one authority at a time."
-    )
 
 
 @pytest.mark.parametrize("port", [443, 6443], ids=["back", "on"])
