@@ -107,5 +107,10 @@ def _of_backup(backup: Backup, now: datetime, interval_seconds: float) -> Iterat
         yield (
             f"The newest backup of etcd is {duration(age)} old, and one is due every {duration(interval_seconds)}{why}."
         )
+    elif -age > interval_seconds:
+        yield (
+            f"The newest backup of etcd is dated {duration(-age)} ahead, so nobody can tell whether it is late{why}. Check "
+            "the clock of the master with etcd's leader."
+        )
     elif backup.problem:
         yield f"The newest backup of etcd, {backup.newest}, is not known to be good{why}."

@@ -76,6 +76,14 @@ TAKEN = {"newest": "snapshots/one.db", "verified_at": "2026-11-25T11:30:00Z"}
             id="backup late",
         ),
         pytest.param(
+            {"backup": Backup(taken_at="2026-11-25T15:00:00Z", **TAKEN)},
+            [
+                "The newest backup of etcd is dated 3 h ahead, so nobody can tell whether it is late. Check the clock of "
+                "the master with etcd's leader."
+            ],
+            id="backup by a clock that is ahead",
+        ),
+        pytest.param(
             {"backup": Backup(taken_at="2026-11-25T02:00:00Z", unchanged_at="2026-11-25T11:30:00Z", **TAKEN)},
             [],
             id="nothing written since the last one",
