@@ -111,7 +111,6 @@ SEED ?= 1
 JOBS ?= 1
 .PHONY: hostile
 hostile: toolchain ## Interrupts and reverts random updates on the real engine: make hostile DRAW=200 SEED=1 JOBS=2 (hours; continues after an interruption)
-	@HA_MASTERS_ALL_HISTORIES=1 nice $(PYTHON) -m pytest -q -n 0 tests/hostile/test_fixed.py
 	@nice $(PYTHON) -m tests.hostile --draw $(DRAW) --seed $(SEED) --jobs $(JOBS)
 
 SEEDS ?= 1-100

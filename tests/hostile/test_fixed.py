@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-
 import pytest
 
 from tests.crash.stage import Stage
@@ -24,12 +22,10 @@ ONCE_BROKEN = [
     pytest.param(
         "1-2-1 | compute.instances.insert dev-m2-c | sigkill | revert",
         id="a newcomer's machine that no state knew stayed a member",
-        marks=pytest.mark.matrix,
     ),
     pytest.param(
         "disk | compute.disks.delete dev-m2-c-data | sigint-twice | revert",
         id="a machine that had gone was deleted once more, for ever",
-        marks=pytest.mark.matrix,
     ),
     pytest.param(
         "machine | compute.instanceGroups.removeInstances dev-api-c | halt m1-b | other",
@@ -62,12 +58,7 @@ FIXED = [
 ]
 
 
-WHOLE = "HA_MASTERS_ALL_HISTORIES"
-TRIED = FIXED if os.environ.get(WHOLE) else []
-"""Each takes about as long as five updates, so `make test` lives through those alone that were broken once."""
-
-
-@pytest.mark.parametrize("line", [*ONCE_BROKEN, *TRIED])
+@pytest.mark.parametrize("line", [*ONCE_BROKEN, *FIXED])
 def test_no_promise_is_broken(stage: Stage, line: str) -> None:
     report = trial(stage, History.parse(line))
     assert report.befell
