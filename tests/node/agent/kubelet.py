@@ -9,6 +9,7 @@ import os
 import signal
 import subprocess
 import threading
+from contextlib import suppress
 from pathlib import Path
 
 from node.agent.kubernetes.local_apiserver import LocalHost
@@ -49,6 +50,14 @@ class Kubelet:
     def folder(self) -> Path:
         return under(self._root, paths.MANIFESTS)
 
+    def manifests(self) -> dict[str, str]:
+        """Texts by the name of their pod. The agent may remove one at any moment."""
+        texts = {}
+        for file in self.folder.glob("[a-z]*.json"):
+            with suppress(FileNotFoundError):
+                texts[file.stem] = file.read_text()
+        return texts
+
     def halt(self) -> None:
         """As a power cut: nothing is told."""
         self._stop.set()
@@ -74,7 +83,7 @@ class Kubelet:
 
     def _watch(self) -> None:
         while not self._stop.wait(0.1):
-            texts = {f.stem: f.read_text() for f in self.folder.glob("[a-z]*.json") if f.exists()}
+            texts = self.manifests()
             for name, (text, process) in list(self._running.items()):
                 if texts.get(name) != text or process.poll() is not None:
                     process.send_signal(signal.SIGTERM)
