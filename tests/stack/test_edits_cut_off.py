@@ -72,3 +72,21 @@ def test_a_sole_master_goes_back_a_minor_only_from_an_upgrade_that_was_cut_off(
     else:
         assert back.code == 0, back.output
     assert broken_promises(stack.cloud.entries()) == []
+
+
+@pytest.mark.matrix
+def test_new_keys_that_reached_one_master_only_go_back_and_on(living: Living) -> None:
+    stack = living(THREE)
+    trusted, issues = {"cluster": [1, 2]}, {"cluster": [2, 1]}
+    stack.up(THREE, authorities=trusted)
+    before = stack.inventory()
+    for then in (trusted, issues):
+        assert stack.inventory() == before
+        stack.cloud.fault(
+            method="compute.instances.setMetadata", resource=".*dev-m2-c.*", times=1, action=REFUSAL
+        )
+        assert "Quota exceeded" in stack.up(THREE, authorities=issues, check=False).output
+        stack.up(THREE, authorities=then)
+        stack.settled()
+    assert len(stack.inventory()) == len(before)
+    assert broken_promises(stack.cloud.entries()) == []
