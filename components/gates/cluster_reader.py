@@ -18,8 +18,10 @@ from components.google.compute import Compute
 from components.google.moments import moment
 from components.google.transport import Google
 from node.contract import bucket_layout, timings
+from node.contract.bootstrap_marker import BootstrapMarker
 from node.contract.desired import Members, Retained
 from node.contract.fields import FormatError
+from node.contract.restore import Restore
 from node.contract.status import ReplicaStatus
 
 FRESH = timedelta(seconds=timings.STATUS_FRESH)
@@ -53,6 +55,11 @@ class ClusterReader:
                 seen = self._look(bucket)
                 self._looks[bucket] = (began, seen)
             return seen
+
+    def restore(self, bucket: str) -> tuple[Restore | None, BootstrapMarker | None]:
+        """Returns the request for a restore, and the marker that records what came of it. Raises FormatError."""
+        request, marker = map(self.bucket(bucket).text, (bucket_layout.RESTORE, bucket_layout.MARKER))
+        return Restore.parse(request) if request else None, BootstrapMarker.parse(marker) if marker else None
 
     def newest_revision(self, bucket: str) -> int:
         """Returns the highest revision of etcd in any status, however old; -1 if there is none."""

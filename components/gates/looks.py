@@ -132,7 +132,14 @@ def _is_later_minor(props: Props) -> bool:
 
 
 def joined(reader: ClusterReader, props: Props) -> Verdict:
-    return verdicts.joined(_with_members(reader, props), props["members"], props["instances"])
+    seen = _with_members(reader, props)
+    verdict = verdicts.joined(seen, props["members"], props["instances"])
+    if not verdict.open:
+        return verdict
+    try:
+        return verdicts.restored(seen, props["members"], *reader.restore(props["bucket"]))
+    except FormatError as error:
+        return Verdict(False, f"nobody knows whether a restore is under way: {error}")
 
 
 def left(reader: ClusterReader, props: Props) -> Verdict:

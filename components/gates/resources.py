@@ -250,8 +250,8 @@ class ReplicaReady(Gate, module="ha-masters", name="ReplicaReady"):
 
 
 class EtcdMembership(Gate, module="ha-masters", name="EtcdMembership"):
-    """With the goal `joined`, waits until each of `members` is a healthy voter and serves. With the goal `left`, also until
-    nobody else is a member.
+    """With the goal `joined`, waits until each of `members` is a healthy voter and serves, after any restore that is asked
+    for. With the goal `left`, also until nobody else is a member.
 
     `instances` maps identities to VM ids, so that the gate waits again for a replaced machine. `places` maps them to `zone`
     and `instance`, to ask Compute Engine for the machines.

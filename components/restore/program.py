@@ -10,8 +10,6 @@ from components.google.running import google
 from components.resource_names import Names
 from components.restore.judge import judge
 from components.restore.look import look
-from node.contract.bootstrap_marker import BootstrapMarker
-from node.contract.bucket_layout import MARKER
 from node.contract.fields import FormatError
 from node.contract.restore import Restore, Source
 
@@ -43,12 +41,17 @@ def export(config: StackConfig, after: pulumi.CustomResource) -> None:
 
 
 def restored(config: StackConfig) -> list[dict[str, str]]:
-    """Returns all restores that were ever done. In an update, raises RunError if the masters have declined the one that the
-    config asks for. A preview comes before it.
+    """Returns all restores that were ever done. In an update, raises RunError if the one that the config asks for isn't
+    among them. A preview comes before it.
     """
-    request, text = config.etcd.restore, _reader().bucket(_bucket(config)).text(MARKER)
-    marker = BootstrapMarker.parse(text) if text else None
+    request = config.etcd.restore
+    pending, marker = _reader().restore(_bucket(config))
     if not pulumi.runtime.is_dry_run() and (marker is None or not marker.done(request)):
+        if pending or (marker and marker.restoring):
+            raise pulumi.RunError(
+                f"The restore from {Source.of(request)} isn't complete, and the masters go on with it. Run `pulumi up` "
+                "without `--target` and `--exclude` to wait for it."
+            )
         raise pulumi.RunError(
             f"Nothing was restored from {Source.of(request)}: etcd had its quorum again before that began, and all that it "
             "holds is there. Remove the key from the config."

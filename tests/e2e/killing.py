@@ -40,7 +40,8 @@ def up_while_killed(life: Site, order: Mapping[str, str], signs: Sequence[str] =
     """`pulumi up` of what the stack's config asks for, and what the guide says to its failure, until it succeeds.
 
     As soon as the engine has said one of a replica's `signs`, which have its identity for `{}`, who is named for it in
-    `order` is killed, once. Returns what was typed and killed. Raises AssertionError if somebody's sign never came.
+    `order` is killed, once. Returns what was typed and killed. Raises AssertionError if somebody's sign never came, or if
+    an update fails that nobody has disturbed, and the guide has no remedy.
     """
     left, story = dict(order), list[str]()
     log = life.stack.folder / "up.log"
@@ -54,7 +55,7 @@ def up_while_killed(life: Site, order: Mapping[str, str], signs: Sequence[str] =
         )
 
     for _ in range(MOST_TRIES):
-        over = threading.Event()
+        over, spared = threading.Event(), len(left)
 
         def watch(engine: int, over: threading.Event = over) -> None:
             while left and not over.wait(LOOK_SECONDS):
@@ -69,7 +70,9 @@ def up_while_killed(life: Site, order: Mapping[str, str], signs: Sequence[str] =
         story.append(f"up, {last.seconds:.0f} s")
         if not last.code:
             break
-        for remedy in operator.advice(last.output):
+        remedies = operator.advice(last.output)
+        assert remedies or len(left) < spared, f"{story}\n{last.output}"
+        for remedy in remedies:
             story.append(remedy)
             operator.follow(life.stack, remedy)
     assert last.code == 0, f"{story}\n{last.output}"

@@ -5,7 +5,7 @@ understood, the gate stays closed and says so.
 """
 
 from components.gates.cluster_status import OPEN, Claim, ClusterStatus, Verdict
-from components.gates.verdicts.membership import gone_for_good, joined, left
+from components.gates.verdicts.membership import gone_for_good, joined, left, restored
 from components.gates.verdicts.pools import pool_guard, pools_settled
 from components.gates.verdicts.services import services_leave
 from components.gates.verdicts.serving import api, ready
@@ -34,6 +34,7 @@ __all__ = [
     "pool_guard",
     "pools_settled",
     "ready",
+    "restored",
     "services_leave",
     "turn",
     "volumes_leave",

@@ -7,6 +7,9 @@ from collections.abc import Collection, Mapping, Sequence
 from components.gates.cluster_status import OPEN, ClusterStatus, Verdict
 from components.gates.verdicts.serving import api, serves
 from components.gates.verdicts.wording import RESTORE, are
+from components.wording import because
+from node.contract.bootstrap_marker import BootstrapMarker
+from node.contract.restore import Restore, Source
 from node.contract.status import EtcdView
 
 
@@ -27,6 +30,29 @@ def joined(seen: ClusterStatus, members: Sequence[str], instances: Mapping[str, 
     if ill:
         return Verdict(False, f"{are(ill)} a voter but not healthy")
     return OPEN
+
+
+def restored(
+    seen: ClusterStatus, members: Sequence[str], request: Restore | None, marker: BootstrapMarker | None
+) -> Verdict:
+    """Opens when no restore is pending, and the wanted replicas report of the cluster that the last one made.
+
+    A cluster that is given up for a restore looks healthy until the snapshot is fetched, and in reports for longer.
+    """
+    if marker and marker.restoring:
+        return _restoring(seen, marker.claimed_by, marker.restoring)
+    if request and not (marker and marker.done(request.id)):
+        return _restoring(seen, request.founder, request.id)
+    if marker is None or not marker.restored:
+        return OPEN
+    clusters = {name: status.etcd.cluster_id for name, status in seen.fresh.items() if status.etcd}
+    former = [name for name in members if clusters.get(name) != marker.cluster_id]
+    return Verdict(False, f"{are(former)} not yet in the restored cluster") if former else OPEN
+
+
+def _restoring(seen: ClusterStatus, founder: str, request: str) -> Verdict:
+    said = because(seen.fresh[founder].reason) if founder in seen.fresh else ""
+    return Verdict(False, f"{founder} has yet to restore from {Source.of(request)}{said}")
 
 
 def left(seen: ClusterStatus, members: Sequence[str]) -> Verdict:

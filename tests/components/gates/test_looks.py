@@ -18,6 +18,8 @@ from components.gates.cluster_status import ClusterStatus
 from components.gates.wait import GateClosedError
 from components.google.machine import Machine, Place
 from components.google.provider_config import ProviderConfig
+from node.contract.bootstrap_marker import BootstrapMarker
+from node.contract.restore import Restore, Restored
 from tests.components.gates.test_verdicts import INSTANCES, OFF, RUNNING, THREE, cluster
 
 PROPS = {
@@ -29,20 +31,55 @@ PROPS = {
 }
 
 
-def reader(stopped: str) -> ClusterReader:
+def reader(
+    stopped: str = "", request: Restore | None = None, marker: BootstrapMarker | None = None
+) -> ClusterReader:
     """Of a cluster whose reports, half a minute old at most, are all well."""
 
     def machines_at(places: Mapping[str, Place]) -> dict[str, Machine]:
         return {name: OFF if place.instance == stopped else RUNNING for name, place in places.items()}
 
     compute = SimpleNamespace(machines_at=machines_at)
-    return cast(ClusterReader, SimpleNamespace(cluster=lambda _: cluster(*THREE), compute=compute))
+    seen = SimpleNamespace(
+        cluster=lambda _: cluster(*THREE), restore=lambda _: (request, marker), compute=compute
+    )
+    return cast(ClusterReader, seen)
 
 
 @pytest.mark.parametrize("look", [looks.joined, looks.left])
 @pytest.mark.parametrize(("stopped", "opens"), [("", True), ("dev-m3-d", False)])
 def test_a_machine_s_end_counts_before_its_master_s_last_report(look: Any, stopped: str, opens: bool) -> None:
     assert look(reader(stopped), PROPS).open is opens
+
+
+ASKED = Restore("dev", "snapshots/a.db", "m1-b")
+(REPORTED,) = {status.etcd.cluster_id for status in cluster(*THREE).fresh.values() if status.etcd}
+FORMED = BootstrapMarker("dev", "m1-b", "1", REPORTED)
+BEGUN = replace(FORMED, cluster_id="", restoring=ASKED.id)
+
+
+def done_as(cluster_id: str) -> BootstrapMarker:
+    return replace(
+        FORMED, cluster_id=cluster_id, restored=(Restored(ASKED.id, cluster_id, "2026-01-02T04:00:00Z"),)
+    )
+
+
+@pytest.mark.parametrize(
+    ("asked", "marker", "says"),
+    [
+        pytest.param(ASKED, FORMED, "m1-b has yet to restore from snapshots/a.db", id="not begun"),
+        pytest.param(None, BEGUN, "m1-b has yet to restore", id="taken back too late"),
+        pytest.param(ASKED, done_as("abc"), "not yet in the restored cluster", id="reports from before"),
+        pytest.param(ASKED, done_as(REPORTED), "", id="done"),
+        pytest.param(None, FORMED, "", id="declined"),
+    ],
+)
+def test_a_healthy_cluster_waits_for_its_restore(
+    asked: Restore | None, marker: BootstrapMarker, says: str
+) -> None:
+    verdict = looks.joined(reader(request=asked, marker=marker), PROPS)
+    assert verdict.open == (not says)
+    assert says in verdict.reason
 
 
 @pytest.mark.parametrize("kind", ["joined", "left"])

@@ -11,26 +11,27 @@ import pytest
 from components.config import parse
 from components.restore import program
 from node.contract.bootstrap_marker import BootstrapMarker
-from node.contract.restore import Restored
+from node.contract.restore import Restore, Restored
 
 SNAPSHOT = "snapshots/2026-01-02T03:04:05Z-47-m1-b.db"
 DONE = (Restored(SNAPSHOT, "c2", "2026-01-02T04:00:00Z"),)
 
 
 @pytest.mark.parametrize(
-    ("done", "preview", "refused"),
+    ("done", "pending", "preview", "says"),
     [
-        pytest.param(DONE, False, False, id="done"),
-        pytest.param((), True, False, id="a preview comes before it"),
-        pytest.param((), False, True, id="declined, because a quorum was back"),
+        pytest.param(DONE, True, False, "", id="done"),
+        pytest.param((), False, True, "", id="a preview comes before it"),
+        pytest.param((), True, False, "the masters go on with it", id="its gate was skipped"),
+        pytest.param((), False, False, "Nothing was restored", id="declined, because a quorum was back"),
     ],
 )
 def test_an_update_fails_where_nothing_was_restored(
-    monkeypatch: pytest.MonkeyPatch, done: tuple[Restored, ...], preview: bool, refused: bool
+    monkeypatch: pytest.MonkeyPatch, done: tuple[Restored, ...], pending: bool, preview: bool, says: str
 ) -> None:
     marker = BootstrapMarker("dev", "m1-b", "47", "c2", restored=done)
-    bucket = SimpleNamespace(text=lambda _: marker.to_json())
-    monkeypatch.setattr(program, "_reader", lambda: SimpleNamespace(bucket=lambda _: bucket))
+    request = Restore("dev", SNAPSHOT, "m1-b") if pending else None
+    monkeypatch.setattr(program, "_reader", lambda: SimpleNamespace(restore=lambda _: (request, marker)))
     monkeypatch.setattr(pulumi.runtime, "is_dry_run", lambda: preview)
     raw = {
         "clusterName": "dev",
@@ -38,5 +39,5 @@ def test_an_update_fails_where_nothing_was_restored(
         "etcd": {"restoreFrom": SNAPSHOT},
     }
     config = parse(raw, region="europe-west1", project="lab-project")
-    with pytest.raises(pulumi.RunError, match="Nothing was restored") if refused else nullcontext():
+    with pytest.raises(pulumi.RunError, match=says) if says else nullcontext():
         assert len(program.restored(config)) == len(done)
