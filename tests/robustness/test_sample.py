@@ -8,18 +8,24 @@ import pytest
 
 from lab.toolchain.kubernetes.recipe import ETCD_LATER
 from tests.node.agent.world import REAL_PROGRAMS, World
-from tests.robustness.histories import drawn
+from tests.robustness.histories import KINDS, drawn
 from tests.robustness.living import live, prepare
 
 pytestmark = [*REAL_PROGRAMS, pytest.mark.slow]
 
-SEEDS = (1, 3, 17)
-"""Between them, they have both upgrades, and every kind of fault but `freeze` and `power`."""
+SEEDS = (1, 4, 11)
+"""Between them, they have every kind of fault and both upgrades."""
 
 
 @pytest.fixture(scope="module", autouse=True)
 def _releases() -> None:
     prepare(ETCD_LATER)
+
+
+def test_the_sample_has_every_fault_and_release() -> None:
+    histories = [drawn(seed) for seed in SEEDS]
+    assert {fault.kind for history in histories for fault in history.faults} == {*KINDS, "disk"}
+    assert {release for history in histories for release in history.releases} >= set(ETCD_LATER)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
