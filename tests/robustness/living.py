@@ -219,6 +219,8 @@ def live(
     world.ask_for(*history.first)
     cluster.make(history.first)
     world.wait("the first serve", lambda: cluster.serves(history.first), CHANGE_SECONDS)
+    # API servers wait for this too: until then, a founder that leaves the list is given up with its etcd.
+    world.wait("the cluster is confirmed", lambda: world.marker().formed, CHANGE_SECONDS)
     clients = Clients(world.replica(history.first[0]), folder)
     try:
         try:

@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import errno
+import threading
 from dataclasses import replace
 
 import pytest
 
 from node.agent.etcd.gateway import EtcdError
 from node.agent.kubernetes.static_pods import Pods
+from node.contract.bootstrap_marker import BootstrapMarker
+from node.contract.bucket_layout import MARKER
+from node.host import paths
+from node.host.files import under
 from tests.node.agent.world import CONFIG, REAL_PROGRAMS, World
 
 MIB = 1 << 20
@@ -61,6 +66,36 @@ def test_a_sole_master_is_swapped_for_one_that_is_told_of_nobody_else(world: Wor
     world.wait("only the new one votes", lambda: world.voters() == {"m2-b"})
     world.wait("the former is gone", lambda: _phase(world, "m1-b") == "gone")
     assert world.get("m2-b", "written") == "before"
+
+
+def test_a_founder_that_is_swapped_before_it_has_confirmed_its_cluster_never_serves(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """For a moment there are two etcds. No API server may have written to the one that is given up."""
+    write, held, overtaken = world.bucket.write, threading.Event(), threading.Event()
+
+    def slowly(name: str, content: bytes, *, match: str | None = None) -> str | None:
+        if name == MARKER and BootstrapMarker.parse(content).formed and not held.is_set():
+            held.set()
+            overtaken.wait(300)
+        return write(name, content, match=match)
+
+    monkeypatch.setattr(world.bucket, "write", slowly)
+    world.ask_for("m1-b")
+    first = world.replica("m1-b").boot()
+    apiserver = under(first.root, paths.MANIFESTS) / "kube-apiserver.json"
+    world.wait("the founder is about to confirm its cluster", held.is_set)
+    assert not apiserver.exists()
+
+    world.ask_for("m2-b")
+    world.replica("m2-b").boot()
+    world.wait("the other serves", lambda: _serving(world, "m2-b"))
+    overtaken.set()
+    world.wait(
+        "the founder gives up", lambda: apiserver.exists() or "not asked for" in _reason(world, "m1-b")
+    )
+    assert not apiserver.exists()
+    assert world.marker().claimed_by == "m2-b"
 
 
 def test_a_master_with_a_full_disk_goes_on_reporting_and_leading(
