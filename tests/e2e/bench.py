@@ -6,15 +6,17 @@ answer; fifty milliseconds of it are their own rhythm.
 
 from __future__ import annotations
 
+import statistics
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
 from tests.e2e import gaps
-from tests.e2e.kubeadm import MASTERS, yardstick
+from tests.e2e.kubeadm import yardstick
 from tests.e2e.lab import Client, Lab, unavailable
 from tests.e2e.power_on import published, served
 from tests.e2e.site import ONE, THREE, Site, identity, site, vm
@@ -22,14 +24,40 @@ from tests.waiting import until
 
 RATE = 20.0
 SETTLE_SECONDS = 60.0
+ELECTIONS = 5
+"""etcd draws each election's timeout at random, up to twice its setting: one loss of a leader says little."""
+
+
+@dataclass(frozen=True)
+class Figures:
+    """What is compared with kubeadm, in seconds: until three masters are Ready, and without writes after a leader's loss."""
+
+    three_ready: float
+    leader_lost: float
 
 
 def main() -> None:
     if why := unavailable():
         print(f"no figures of live masters: {why}")
         return
+    ours = _ours()
+    for guests, what in (("machines", "image that holds everything"), ("bare", "bare image")):
+        _first_boot(guests, what)
+    print("\nkubeadm on the same machines")
+    theirs = _kubeadm()
+    print(f"\nthree Ready masters: {ours.three_ready / theirs.three_ready:.2f} of kubeadm's time; aim: 0.7")
+    print(f"loss of the leader: {ours.leader_lost / theirs.leader_lost:.2f} of kubeadm's gap; aim: 0.6")
+
+
+def _ours() -> Figures:
     with tempfile.TemporaryDirectory() as folder, site(Path(folder), hurries=False) as made:
-        _times(made)
+        three_ready = _first_up(made)
+        leader_lost = _leaders_lost(made, lambda: vm(made.beside_etcds("leader", THREE)))
+        tell("destroy", made.stack.destroy().seconds)
+        began = time.monotonic()
+        made.up(ONE)
+        made.ready(ONE)
+        tell("up to one Ready master", time.monotonic() - began)
         with made.load(reads=RATE, writes=RATE) as client:
             with _watched("1→3, address handed over", client, aim=3.0):
                 tell("up 1→3", made.up(THREE))
@@ -45,25 +73,19 @@ def main() -> None:
                     )
             with _watched("3→1, address handed over", client, aim=3.0):
                 tell("up 3→1", made.up(ONE))
-    for guests, what in (("machines", "image that holds everything"), ("bare", "bare image")):
-        _first_boot(guests, what)
-    print("\nkubeadm on the same machines")
-    _kubeadm()
+    return Figures(three_ready, leader_lost)
 
 
-def _times(made: Site) -> None:
+def _first_up(made: Site) -> float:
     began = time.monotonic()
     made.up(THREE)
     made.ready(THREE)
-    tell("up to three Ready masters", time.monotonic() - began, aim=40.0)
+    seconds = time.monotonic() - began
+    tell("up to three Ready masters", seconds, aim=40.0)
     first = next(each for each in made.cloud.entries() if each.get("methodId") == "compute.instances.insert")
     since = time.time() - datetime.fromisoformat(first["time"]).timestamp()
     tell("  of it since the first VM, as kubeadm is timed", since)
-    tell("destroy", made.stack.destroy().seconds)
-    began = time.monotonic()
-    made.up(ONE)
-    made.ready(ONE)
-    tell("up to one Ready master", time.monotonic() - began)
+    return seconds
 
 
 def _first_boot(guests: str, what: str) -> None:
@@ -77,31 +99,48 @@ def _first_boot(guests: str, what: str) -> None:
 
 def _power_cut(made: Site, client: Client, which: str) -> None:
     struck = made.beside_etcds(which, THREE)
-    survivor = next(r for r in THREE if r != struck)
-    with (
-        made.load(reads=RATE, writes=RATE, beside=vm(survivor)) as inside,
-        _watched(f"power cut of the {which}, through the address", client),
-        _watched(f"power cut of the {which}, at a survivor", inside, aim=2.0),
-    ):
+    with _watched(f"power cut of the {which}, through the address", client):
         made.fault(vm(struck), "halt")
         until("NotReady", lambda: made.nodes().get(vm(struck)) is False, SETTLE_SECONDS + 30)
     made.power(vm(struck), "start")
     made.ready(THREE, 2 * SETTLE_SECONDS)
 
 
-def _kubeadm() -> None:
+def _kubeadm() -> Figures:
     with tempfile.TemporaryDirectory() as folder, yardstick(Path(folder)) as beside:
-        tell("three Ready masters", beside.install())
-        leader = beside.leader()
-        survivor = next(name for name in MASTERS if name != leader)
-        with (
-            beside.load(reads=RATE, writes=RATE, beside=survivor) as inside,
-            _watched("power cut of the leader, at a survivor", inside),
-        ):
-            struck = time.time()
-            beside.fault(leader, "halt")
-            until("ten seconds without a failure", lambda: _calm(inside, struck), SETTLE_SECONDS)
+        three_ready = beside.install()
+        tell("three Ready masters", three_ready)
         _memory(beside)
+        return Figures(three_ready, _leaders_lost(beside, beside.leader))
+
+
+def _leaders_lost(lab: Lab, leader: Callable[[], str]) -> float:
+    """Returns the median gap. `leader` names the machine that has etcd's leader at the moment."""
+    seconds = sorted(_leader_lost(lab, leader()) for _ in range(ELECTIONS))
+    tell("power cut of the leader, at a survivor: writes", statistics.median(seconds))
+    print(f"    the median of {', '.join(f'{each:.2f}' for each in seconds)}", flush=True)
+    return statistics.median(seconds)
+
+
+def _leader_lost(lab: Lab, leader: str) -> float:
+    """Returns for how many seconds another master took no write. The machine serves again afterwards."""
+    survivor = next(name for name in lab.machines() if name != leader)
+    with lab.load(reads=RATE, writes=RATE, beside=survivor) as client:
+        struck = time.time()
+        lab.fault(leader, "halt")
+        until("ten seconds without a failure", lambda: _calm(client, struck), SETTLE_SECONDS)
+        gap = gaps.longest(client.requests(), "write", struck, time.time())
+    lab.power(leader, "start")
+    ask = (
+        "curl",
+        "--silent",
+        "--insecure",
+        "--max-time",
+        "2",
+        f"https://{lab.address(leader)}:{lab.port}/readyz",
+    )
+    until(f"{leader} serves", lambda: lab.inside(survivor, *ask, check=False) == "ok", 2 * SETTLE_SECONDS)
+    return gap.seconds
 
 
 def _calm(client: Client, since: float) -> bool:

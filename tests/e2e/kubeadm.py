@@ -74,6 +74,7 @@ echo "$(hostname -I | cut -d ' ' -f 1) $(hostname)" >> /etc/hosts
 ln -sf /opt/ha-masters/bin/kubelet /usr/bin/kubelet
 systemctl daemon-reload
 systemctl restart containerd
+[ ! -e /var/lib/kubelet/config.yaml ] || systemctl start kubelet
 touch {PREPARED}
 """
 
