@@ -50,7 +50,9 @@ def test_the_leader_whose_machine_is_gone_is_made_again(life: Site) -> None:
 
 
 def test_a_master_whose_agent_hangs_is_replaced(life: Site) -> None:
-    follower = life.beside_etcds("follower", THREE)
+    """Not the one that was healed a moment ago: that is left to a person."""
+    oldest_first = sorted(THREE, key=lambda each: life.instance(vm(each))["creationTimestamp"])
+    follower = life.beside_etcds("follower", oldest_first)
     with history(life, f"the agent of {follower} hangs"):
         life.inside(vm(follower), "systemctl", "kill", "--signal=STOP", AGENT)
         silent(life.stack, identity(follower))
