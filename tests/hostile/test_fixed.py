@@ -37,7 +37,7 @@ FIXED = [
     "1-3-1 | m1-b promotes m2-c | sigint-twice | revert",
     "3-1-3 | m1-b removes m2-c | sigint-twice | revert",
     "1-2-1 | compute.disks.insert dev-m2-c-data | sigkill | other",
-    "1-2-1 | m1-b promotes m2-c | halt m2-c | revert",
+    pytest.param("1-2-1 | m1-b promotes m2-c | halt m2-c | revert", marks=pytest.mark.matrix),
     "1-3-1 | compute.forwardingRules.delete dev-api | sigkill | revert",
     "1-3-1 | compute.forwardingRules.insert dev-api | sigint | on",
     "1-3-1 | compute.instances.insert dev-m3-d | hang m1-b | other",

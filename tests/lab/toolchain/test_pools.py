@@ -18,7 +18,7 @@ from lab.simulator.client import Client
 from lab.simulator.server import Simulator
 from lab.toolchain import Toolchain
 
-pytestmark = [pytest.mark.toolchain]
+pytestmark = [pytest.mark.toolchain, pytest.mark.matrix]
 
 REGION = "regions/europe-west1"
 GROUP = "zones/europe-west1-b/instanceGroupManagers/dev-web-b"
