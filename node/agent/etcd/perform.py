@@ -47,7 +47,7 @@ class Performer:
     def perform(self, step: steps.Step, machine: Machine, look: Observation, gateway: Gateway) -> str:
         """Returns what was done; empty if there was nothing to do. Raises one of `REFUSALS`, WebError or OSError."""
         if step.needs_snapshot:
-            self.snapshots.take(machine, gateway, look.view, time.monotonic())
+            self.snapshots.before_change(machine, gateway, look.view, time.monotonic())
         match step:
             case steps.Bootstrap():
                 return self._bootstrap(machine, look)

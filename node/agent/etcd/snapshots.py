@@ -44,6 +44,11 @@ FIRST_PAUSE, LONGEST_PAUSE = 10.0, 300.0
 most, and a change of membership for `LONGEST_PAUSE`.
 """
 
+RETRIED_SECONDS: Final = 60.0
+"""For how long the snapshot before a change of membership also serves its further tries. etcd refuses a new member until the
+last one has been connected for 5 s (`HealthInterval` in server/etcdserver/server.go), and early promotions.
+"""
+
 REMOVED_AT_ONCE: Final = 20
 """Each deletion is a call, during which the agent does nothing else. The others are deleted after the next snapshot."""
 
@@ -75,6 +80,8 @@ class Snapshots:
         self._looked = float("-inf")
         self._cluster, self._read = "", False
         self._failed, self._failures = 0.0, 0
+        self._members: frozenset[tuple[str, str]] = frozenset()
+        self._members_saved = float("-inf")
         self.backup: Backup | None = None
         for left in self._folder.glob(f"{_DRAFT}*"):  # An agent that was killed didn't remove its own.
             left.unlink(missing_ok=True)
@@ -137,6 +144,16 @@ class Snapshots:
         for name in going:
             self._bucket.remove(name, objects[name].generation)
         return len(going)
+
+    def before_change(self, machine: Machine, gateway: Gateway, view: EtcdView | None, now: float) -> None:
+        """Takes a snapshot before a change of membership, unless it has just taken one for a try that changed nothing.
+        Raises as `take` does.
+        """
+        members = frozenset((each.id, each.role) for each in view.members) if view else frozenset()
+        if members and members == self._members and now - self._members_saved < RETRIED_SECONDS:
+            return
+        self.take(machine, gateway, view, now)
+        self._members, self._members_saved = members, now
 
     def take(
         self, machine: Machine, gateway: Gateway, view: EtcdView | None, now: float, *, read: bool = False

@@ -8,12 +8,19 @@ from typing import Any, cast
 
 import pytest
 
-from node.agent.etcd.snapshots import LONGEST_PAUSE, LONGEST_SKIP, REMOVED_AT_ONCE, SnapshotError, Snapshots
+from node.agent.etcd.snapshots import (
+    LONGEST_PAUSE,
+    LONGEST_SKIP,
+    REMOVED_AT_ONCE,
+    RETRIED_SECONDS,
+    SnapshotError,
+    Snapshots,
+)
 from node.contract.api_server import ApiServer
 from node.contract.machine_config import MachineConfig
 from node.contract.metadata import Machine
 from node.contract.snapshots import BY_AGE, Keep
-from node.contract.status import EtcdView
+from node.contract.status import EtcdView, MemberView
 from node.host import paths
 from node.host.bucket import Described, Listed
 from node.host.commands import MachineError
@@ -120,6 +127,28 @@ def test_one_is_taken_once_no_secret_needs_the_former_key(tmp_path: Path) -> Non
     assert snapshots.backup is not None
     assert snapshots.backup.keys == (2,)
     assert not snapshots.due(rotating, view(14), AT + 120)
+
+
+LEARNER = MemberView("m2-c", "2", "learner", True, True)
+
+
+@pytest.mark.parametrize(
+    ("member", "later", "snapshots"),
+    [
+        pytest.param(LEARNER, 1, 1, id="etcd has refused the change"),
+        pytest.param(LEARNER, RETRIED_SECONDS, 2, id="it still refuses a minute later"),
+        pytest.param(replace(LEARNER, role="voter"), 1, 2, id="after a promotion"),
+        pytest.param(replace(LEARNER, id="3"), 1, 2, id="another member of the same name"),
+    ],
+)
+def test_each_change_has_a_snapshot_and_not_each_try(
+    tmp_path: Path, member: MemberView, later: float, snapshots: int
+) -> None:
+    bucket, etcd = FakeBucket(), FakeEtcd()
+    saves = Snapshots(bucket, tmp_path, etcd)  # type: ignore[arg-type]
+    for revision, seen, now in ((12, LEARNER, AT), (13, member, AT + later)):
+        saves.before_change(machine(), etcd, replace(view(revision), members=(seen,)), now)  # type: ignore[arg-type]
+    assert len(bucket.objects) == snapshots
 
 
 class Damaged(FakeEtcd):
