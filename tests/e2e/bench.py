@@ -9,9 +9,8 @@ from __future__ import annotations
 import statistics
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
@@ -26,32 +25,54 @@ RATE = 20.0
 SETTLE_SECONDS = 60.0
 ELECTIONS = 5
 """etcd draws each election's timeout at random, up to twice its setting: one loss of a leader says little."""
-
-
-@dataclass(frozen=True)
-class Figures:
-    """What is compared with kubeadm, in seconds: until three masters are Ready, and without writes after a leader's loss."""
-
-    three_ready: float
-    leader_lost: float
+FIRST_UPDATES = 3
+"""Now and then a new member of etcd waits 6 s for the answer to its first proposal: one new cluster says little."""
 
 
 def main() -> None:
     if why := unavailable():
         print(f"no figures of live masters: {why}")
         return
+    three_ready()
     ours = _ours()
     for guests, what in (("machines", "image that holds everything"), ("bare", "bare image")):
         _first_boot(guests, what)
     print("\nkubeadm on the same machines")
     theirs = _kubeadm()
-    print(f"\nthree Ready masters: {ours.three_ready / theirs.three_ready:.2f} of kubeadm's time; aim: 0.7")
-    print(f"loss of the leader: {ours.leader_lost / theirs.leader_lost:.2f} of kubeadm's gap; aim: 0.6")
+    print(f"loss of the leader: {ours / theirs:.2f} of kubeadm's gap; aim: 0.6")
 
 
-def _ours() -> Figures:
+def three_ready() -> None:
+    """New clusters of ours and of kubeadm's in turns, each in a lab of its own."""
+    turns = [(*_first_up(), _kubeadm_install()) for _ in range(FIRST_UPDATES)]
+    titles = ("up to three Ready masters", "  of it since the first VM, as kubeadm is timed", "kubeadm")
+    ours, _, theirs = map(_median, titles, zip(*turns, strict=True))
+    print(f"three Ready masters: {ours / theirs:.2f} of kubeadm's time; aim: 0.7\n")
+
+
+def _first_up() -> tuple[float, float]:
+    """Returns the seconds until `up` has ended and its Nodes are Ready: since it was typed, and since its first VM."""
     with tempfile.TemporaryDirectory() as folder, site(Path(folder), hurries=False) as made:
-        three_ready = _first_up(made)
+        began = time.time()
+        made.up(THREE)
+        made.ready(THREE)
+        ended = time.time()
+        first = next(
+            each for each in made.cloud.entries() if each.get("methodId") == "compute.instances.insert"
+        )
+    return ended - began, ended - datetime.fromisoformat(first["time"]).timestamp()
+
+
+def _kubeadm_install() -> float:
+    with tempfile.TemporaryDirectory() as folder, yardstick(Path(folder)) as beside:
+        return beside.install()
+
+
+def _ours() -> float:
+    """Tells of a cluster's life. Returns the seconds without writes after the loss of its leader."""
+    with tempfile.TemporaryDirectory() as folder, site(Path(folder), hurries=False) as made:
+        made.up(THREE)
+        made.ready(THREE)
         leader_lost = _leaders_lost(made, lambda: vm(made.beside_etcds("leader", THREE)))
         tell("destroy", made.stack.destroy().seconds)
         began = time.monotonic()
@@ -73,19 +94,7 @@ def _ours() -> Figures:
                     )
             with _watched("3→1, address handed over", client, aim=3.0):
                 tell("up 3→1", made.up(ONE))
-    return Figures(three_ready, leader_lost)
-
-
-def _first_up(made: Site) -> float:
-    began = time.monotonic()
-    made.up(THREE)
-    made.ready(THREE)
-    seconds = time.monotonic() - began
-    tell("up to three Ready masters", seconds, aim=40.0)
-    first = next(each for each in made.cloud.entries() if each.get("methodId") == "compute.instances.insert")
-    since = time.time() - datetime.fromisoformat(first["time"]).timestamp()
-    tell("  of it since the first VM, as kubeadm is timed", since)
-    return seconds
+    return leader_lost
 
 
 def _first_boot(guests: str, what: str) -> None:
@@ -106,19 +115,22 @@ def _power_cut(made: Site, client: Client, which: str) -> None:
     made.ready(THREE, 2 * SETTLE_SECONDS)
 
 
-def _kubeadm() -> Figures:
+def _kubeadm() -> float:
+    """Returns the seconds without writes after the loss of its leader."""
     with tempfile.TemporaryDirectory() as folder, yardstick(Path(folder)) as beside:
-        three_ready = beside.install()
-        tell("three Ready masters", three_ready)
-        _memory(beside)
-        return Figures(three_ready, _leaders_lost(beside, beside.leader))
+        beside.install()
+        return _leaders_lost(beside, beside.leader)
 
 
 def _leaders_lost(lab: Lab, leader: Callable[[], str]) -> float:
     """Returns the median gap. `leader` names the machine that has etcd's leader at the moment."""
-    seconds = sorted(_leader_lost(lab, leader()) for _ in range(ELECTIONS))
-    tell("power cut of the leader, at a survivor: writes", statistics.median(seconds))
-    print(f"    the median of {', '.join(f'{each:.2f}' for each in seconds)}", flush=True)
+    seconds = [_leader_lost(lab, leader()) for _ in range(ELECTIONS)]
+    return _median("power cut of the leader, at a survivor: writes", seconds)
+
+
+def _median(what: str, seconds: Sequence[float]) -> float:
+    tell(what, statistics.median(seconds))
+    print(f"    the median of {', '.join(f'{each:.2f}' for each in sorted(seconds))}", flush=True)
     return statistics.median(seconds)
 
 
@@ -131,15 +143,7 @@ def _leader_lost(lab: Lab, leader: str) -> float:
         until("ten seconds without a failure", lambda: _calm(client, struck), SETTLE_SECONDS)
         gap = gaps.longest(client.requests(), "write", struck, time.time())
     lab.power(leader, "start")
-    ask = (
-        "curl",
-        "--silent",
-        "--insecure",
-        "--max-time",
-        "2",
-        f"https://{lab.address(leader)}:{lab.port}/readyz",
-    )
-    until(f"{leader} serves", lambda: lab.inside(survivor, *ask, check=False) == "ok", 2 * SETTLE_SECONDS)
+    until(f"{leader} serves", lambda: lab.serves(lab.address(leader), client=survivor), 2 * SETTLE_SECONDS)
     return gap.seconds
 
 

@@ -145,6 +145,11 @@ class Lab:
         assert not check or done.returncode == 0, f"{name}: {' '.join(command)}: {said}{done.stderr.decode()}"
         return said
 
+    def serves(self, address: str, *, client: str) -> bool:
+        """Whether the API at this address is ready, as the machine `client` sees it."""
+        ask = ("curl", "--silent", "--insecure", "--max-time", "5", f"https://{address}:{self.port}/readyz")
+        return self.inside(client, *ask, check=False) == "ok"
+
     def fault(self, name: str, kind: str, **more: Any) -> None:
         url = f"{self.cloud.url}/lab/v1/machines/{name}/fault"
         reply = requests.post(url, json={"kind": kind, **more}, timeout=60)

@@ -111,8 +111,7 @@ def test_a_vm_without_a_public_address_reaches_the_api(life: Site) -> None:
     vm["networkInterfaces"] = [{"subnetwork": subnetwork["selfLink"]}]
     life.cloud.compute("POST", f"{zone}/instances", json=vm)
     until("its machine", lambda: life.machines().get(name, {}).get("pid"), 60)
-    asks = ("curl", "-sk", "--max-time", "5", f"https://{life.cloud.rule()['ip']}/readyz")
-    until("the API's answer", lambda: life.inside(name, *asks, check=False) == "ok", 60)
+    until("the API's answer", lambda: life.serves(life.cloud.rule()["ip"], client=name), 60)
 
 
 def test_an_upgrade_of_systemd_on_every_master_loses_no_request(life: Site) -> None:
