@@ -38,6 +38,9 @@ LINT = (
     Check("mypy: types", _python("mypy")),
     Check("import-linter: contracts", (str(Path(sys.executable).with_name("lint-imports")), "--no-cache")),
 )
+COMPILED = Check("compileall: bytecode", _python("compileall", "-q", *PACKAGES))
+"""Where PYTHONDONTWRITEBYTECODE is set, as in many containers, each process of a test would compile what it imports."""
+
 TIMED = Check("pytest: machines, alone", _python("pytest", "-q", "-s", "-m", "alone", "tests/e2e"))
 """Beside other tests on two cores, clients would wait for a processor and not for the cluster."""
 
@@ -118,7 +121,7 @@ class Ended:
 def main() -> int:
     ended = [_alone(check) for check in LINT]
     if "--lint" not in sys.argv:
-        ended.append(_alone(TIMED))
+        ended += [_alone(COMPILED), _alone(TIMED)]
         machines = Running.start(MACHINES, aside=True)
         ended += [_alone(OTHERS), machines.end()]
         cgroups.clear(_PART)

@@ -127,7 +127,6 @@ class Stage:
         shutil.rmtree(draft, ignore_errors=True)
         with cloud(draft / "cloud") as running:
             stack = self._stack(draft / "stack", running).create()
-            stack.records_each_step = False
             if replicas:
                 stack.up(replicas, **config)
         draft.rename(made)

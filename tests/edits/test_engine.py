@@ -42,7 +42,7 @@ def alive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
             _make(running, f"dns/v1/projects/{table.PROJECT}/managedZones", zone, dnsName="example.com.")
         place = f"compute/v1/projects/{table.PROJECT}/regions/{table.REGION}/addresses"
         _make(running, place, "kube-master-ip")
-        stack = Stack(folder / "stack", running, ensure(), records_each_step=False).create()
+        stack = Stack(folder / "stack", running, ensure()).create()
         assert _up(stack, living()).code == 0
         yield stack
         assert broken_promises(running.entries()) == []

@@ -56,7 +56,6 @@ class _Operator:
     def live_through(self, stage: Stage) -> None:
         then = asked(self._edit, self._history.then)
         self._first_update()
-        self._stack.records_each_step = False  # Nobody interrupts the others.
         last = self._come_to_an_end(then)
         if last.code and self._edit.destroys:
             # A cluster whose quorum was destroyed on purpose is past saving: the destroy goes on, and then all is anew.

@@ -19,4 +19,4 @@ def own_cloud(tmp_path: Path) -> Iterator[Cloud]:
 
 @pytest.fixture
 def stack(tmp_path: Path, own_cloud: Cloud, toolchain: Toolchain) -> Stack:
-    return Stack(tmp_path / "stack", own_cloud, toolchain, records_each_step=False).create()
+    return Stack(tmp_path / "stack", own_cloud, toolchain).create()

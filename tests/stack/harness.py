@@ -38,6 +38,9 @@ COMMAND_DEADLINE_SECONDS = 300
 GARBAGE_PERCENT = "400"
 """Of the engine's and the providers' Go: memory is there, and they live for seconds (https://pkg.go.dev/runtime)."""
 
+WRITES_STATE_ONCE = {"PULUMI_EXPERIMENTAL": "true", "PULUMI_SKIP_CHECKPOINTS": "true"}
+"""At an update's end, and not at each step, which takes half its time. Only for commands that nobody interrupts."""
+
 SIGNATURE = "4dabf18193072939515e22adb298388d"
 """The key by which the engine marks secrets and files in a state (`sdk/go/common/resource/sig`)."""
 
@@ -185,10 +188,10 @@ class Stack:
     command_deadline_seconds: int = COMMAND_DEADLINE_SECONDS
     variables: dict[str, str] = field(default_factory=dict)
     """What the operator has in the environment besides, or instead."""
-    records_each_step: bool = True
-    """Otherwise the engine writes its state once, at an update's end: half its seconds, if nobody interrupts it."""
     hurries: bool = True
-    """Its Python has the SDK loaded already, and its Go collects garbage late. Figures for people are taken without."""
+    """Its Python has the SDK loaded already, its Go collects garbage late, and `run` writes the state once. Figures for
+    people are taken without.
+    """
     _turns: Iterator[int] = field(default_factory=count, repr=False)
 
     def create(self, program: Path = ROOT) -> Stack:
@@ -209,12 +212,10 @@ class Stack:
     @property
     def environment(self) -> dict[str, str]:
         """Of its next command."""
-        last_only = {"PULUMI_EXPERIMENTAL": "true", "PULUMI_SKIP_CHECKPOINTS": "true"}
         return {
             **os.environ,
             **self.toolchain.environment(),
             **(self._hurry() if self.hurries else {}),
-            **({} if self.records_each_step else last_only),
             "PULUMI_BACKEND_URL": f"file://{self.folder / 'backend'}?{WHOLE_FILES}",
             "PULUMI_CONFIG_PASSPHRASE": "test",
             "PULUMI_STACK": self.name,
@@ -229,13 +230,13 @@ class Stack:
         return {**warm.variables(next(self._turns)), "HA_MASTERS_PYTHON": python, "GOGC": GARBAGE_PERCENT}
 
     def run(self, *arguments: str, check: bool = True) -> Outcome:
-        """One command of the engine; its whole output is in the failure if `check` fails."""
+        """One command of the engine, to its end; its whole output is in the failure if `check` fails."""
         self.cloud.typed(f"pulumi {' '.join(arguments)}")
         start = time.monotonic()
         done = subprocess.run(
             ["pulumi", *arguments, "--non-interactive", "--color", "never"],
             cwd=self.folder,
-            env=self.environment,
+            env=self.environment | (WRITES_STATE_ONCE if self.hurries else {}),
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,

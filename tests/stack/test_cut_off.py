@@ -87,7 +87,6 @@ def _cut(stack: Stack, replicas: list[str], times: int, sign: str, when: Callabl
     """An update that gets Ctrl-C so many times once the engine has said `sign` and `when` holds."""
     stack.configure(replicas)
     log = stack.folder / "cut.log"
-    stack.records_each_step = True
     with log.open("wb") as output:
         process = subprocess.Popen(
             ["pulumi", "up", "--yes", "--skip-preview", "--non-interactive", "--color", "never"],

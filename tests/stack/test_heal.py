@@ -111,7 +111,6 @@ def test_what_has_no_quorum_is_left_to_a_person(living: Living, replicas: list[s
 def test_nothing_is_healed_while_an_update_runs(living: Living) -> None:
     stack = living([M1, M2, M3])
     stack.configure([M1, M2, M3])
-    stack.records_each_step = True
     stack.cloud.pace(boot=25.0)
     stack.cloud.compute("POST", f"{PATH}/stop")
     start = stack.cloud.last()

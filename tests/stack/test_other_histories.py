@@ -66,7 +66,7 @@ def _waiting(stack: Stack, replicas: list[str]) -> Iterator[subprocess.Popen[byt
     """An update that waits at `joined` for a newcomer that is a voter already."""
     voters = sorted(replica.replace("/", "-") for replica in replicas)
     stack.cloud.pace(apiserver=3600.0)
-    stack.gate_deadline_seconds, stack.records_each_step = 60, True
+    stack.gate_deadline_seconds = 60
     stack.configure(replicas)
     log = stack.folder / "growing.log"
     with log.open("wb") as output:

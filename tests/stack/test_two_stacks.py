@@ -28,10 +28,8 @@ MEETING = {
 def test_the_older_stack_does_not_adopt_what_a_younger_one_made(
     tmp_path: Path, own_cloud: Cloud, toolchain: Toolchain
 ) -> None:
-    older = Stack(tmp_path / "older", own_cloud, toolchain, name="older", records_each_step=False).create()
-    younger = Stack(
-        tmp_path / "younger", own_cloud, toolchain, name="younger", records_each_step=False
-    ).create()
+    older = Stack(tmp_path / "older", own_cloud, toolchain, name="older").create()
+    younger = Stack(tmp_path / "younger", own_cloud, toolchain, name="younger").create()
     older.up(["m2/c"], clusterName="dev-eu")
     younger.up(["eu-m1/b"], clusterName="dev")
     before = _met(own_cloud)
