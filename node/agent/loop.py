@@ -44,6 +44,8 @@ from node.planner.steps import Nothing, Restore, Step, Wait
 
 BUSY_SECONDS, IDLE_SECONDS, NEWS_SECONDS = 1.0, 4.0, 2.0
 RETRY_SECONDS = 3.0
+SOON_SECONDS, SOON_FOR_SECONDS = 0.3, 10.0
+"""The pause between rounds just after the agent's start or a step of its own, when another machine is about to answer it."""
 
 
 class Agent:
@@ -82,6 +84,7 @@ class Agent:
         self._wanted: tuple[str, ...] = ()
         self._main: MainEtcd | None = None
         self._step, self._step_since = "", 0.0
+        self._acted = time.monotonic()
         self._wake, self._stopping = threading.Event(), threading.Event()
 
     def run(self) -> None:
@@ -215,8 +218,11 @@ class Agent:
         self._reporter.tell(self._status.of(machine, situation, look, reason))
         self._say(done or reason)
         if done:
+            self._acted = time.monotonic()
             return 0.1
-        return IDLE_SECONDS if isinstance(step, Nothing) and self._control_plane.settled else BUSY_SECONDS
+        if isinstance(step, Nothing) and self._control_plane.settled:
+            return IDLE_SECONDS
+        return SOON_SECONDS if now - self._acted < SOON_FOR_SECONDS else BUSY_SECONDS
 
     def _act(
         self, machine: Machine, look: Observation, step: Step, gateway: Gateway, *, leads: bool, now: float

@@ -35,7 +35,6 @@ def prepare(root: Path, commands: Commands, appears_seconds: float = APPEARS_SEC
             commands.run("e2fsck", "-f", "-p", str(device), allow=(_REPAIRED,), seconds=GROW_SECONDS)
             commands.run("resize2fs", str(device), seconds=GROW_SECONDS)
         write(under(root, f"/etc/systemd/system/{UNIT}"), mount_unit())
-        commands.run("systemctl", "daemon-reload")
         commands.run("systemctl", "enable", "--now", UNIT)
         if not is_mounted(root):
             raise MachineError(f"{paths.DATA_DISK} is not mounted although {UNIT} was started")

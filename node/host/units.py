@@ -1,4 +1,7 @@
-"""Sets up systemd units, containerd, Google's guest agent, and packages that a plain Debian image lacks."""
+"""Sets up systemd units, containerd, Google's guest agent, and packages that a plain Debian image lacks.
+
+`systemctl enable` makes systemd read all units anew, before `--now` starts any (systemctl(1)). It needs no `daemon-reload`.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +69,6 @@ def configure_containerd(root: Path, text: str, commands: Commands, unit: str = 
         write(under(root, f"{_UNITS}/{CONTAINERD}"), unit)
     if not applied.exists() or applied.read_text() != text + unit:
         if unit:
-            commands.run("systemctl", "daemon-reload")
             commands.run("systemctl", "enable", CONTAINERD)
         commands.run("systemctl", "restart", CONTAINERD)
         write(applied, text + unit)
@@ -111,8 +113,6 @@ def let_the_kubelet_delay(root: Path) -> bool:
 def start(root: Path, texts: Mapping[str, str], commands: Commands) -> set[str]:
     """Writes these units, and starts them now and at each boot. Returns the names of those whose text has changed."""
     written = {name for name, text in texts.items() if write(under(root, f"{_UNITS}/{name}"), text)}
-    if written:
-        commands.run("systemctl", "daemon-reload")
     commands.run("systemctl", "enable", "--now", *texts)
     return written
 

@@ -178,8 +178,7 @@ def test_a_pinned_runtime_takes_the_place_of_debian_s(root: Path, cloud: Cloud, 
     assert under(root, f"{paths.BINARIES}/runc").stat().st_mode & 0o777 == 0o755
     assert "version = 3\n" in under(root, "/etc/containerd/config.toml").read_text()
     restarted = programs.calls.index("systemctl restart containerd.service")
-    assert programs.calls[restarted - 2 : restarted + 1] == [
-        "systemctl daemon-reload",
+    assert programs.calls[restarted - 1 : restarted + 1] == [
         "systemctl enable containerd.service",
         "systemctl restart containerd.service",
     ]
