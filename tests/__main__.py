@@ -7,6 +7,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -50,6 +51,11 @@ MACHINES = Check(
 )
 """They wait far more than they compute, and say how long their clients waited: so they go before all others."""
 
+_SAMPLE = "not e2e and not live and not matrix and not addons"
+_WAITERS = ("tests/lab/network", "tests/node/agent/kubernetes", "tests/node/agent/test_command.py")
+WAITING = Check("pytest: networks and API servers", _python("pytest", "-q", "-m", _SAMPLE, *_WAITERS))
+"""They too wait more than they compute, and take the machines' place when those are done."""
+
 _PART = f"ha-masters-tests-{os.getpid()}"
 """The cgroup of OTHERS, which all together get as much of the processor as all machines of a lab.
 
@@ -73,7 +79,8 @@ OTHERS = Check(
         "--dist",
         "worksteal",
         "-m",
-        "not e2e and not live and not matrix and not addons",
+        _SAMPLE,
+        *(f"--ignore={path}" for path in _WAITERS),
         "--durations=15",
     ),
     begin=_as_one,
@@ -102,7 +109,7 @@ class Running:
         ended = Ended(self.check, self.process.wait() == 0, time.monotonic() - self.began)
         if self.output:
             self.output.seek(0)
-            print(f"── {self.check.title}", flush=True)
+            print(f"\n── {self.check.title}", flush=True)
             sys.stdout.buffer.write(self.output.read())
             sys.stdout.flush()
         return ended
@@ -122,8 +129,12 @@ def main() -> int:
     ended = [_alone(check) for check in LINT]
     if "--lint" not in sys.argv:
         ended += [_alone(COMPILED), _alone(TIMED)]
-        machines = Running.start(MACHINES, aside=True)
-        ended += [_alone(OTHERS), machines.end()]
+        print(f"── {OTHERS.title}", flush=True)
+        others = Running.start(OTHERS)
+        with ThreadPoolExecutor() as beside:
+            theirs = beside.submit(others.end)
+            ended += [Running.start(check, aside=True).end() for check in (MACHINES, WAITING)]
+        ended.append(theirs.result())
         cgroups.clear(_PART)
     print("\nSummary", *ended, sep="\n")
     return 0 if all(each.well for each in ended) else 1
