@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Protocol
 
@@ -14,6 +13,7 @@ from node.bootstrap.master import configure, renew
 from node.contract.fields import FormatError
 from node.contract.metadata import Machine
 from node.host import paths
+from node.host.backoff import MetadataBackoff
 from node.host.commands import MachineError
 from node.host.files import under
 from node.host.web import WebError
@@ -53,6 +53,7 @@ def watch(
     `etag` is that of the metadata that were applied last; empty if none were. It returns when another release was
     downloaded.
     """
+    backoff = MetadataBackoff(site.metadata, RETRY_SECONDS)
     while True:
         try:
             behind = under(site.root, paths.KUBELET_BEHIND).exists()
@@ -71,16 +72,17 @@ def watch(
                 elif renew(site, machine, attributes):
                     agent.reconfigure(machine)
                 agent.complain("")
-                continue
-            _follow(site, machine, attributes)
-            for follower in followers:
-                follower.reconfigure(machine)
-            etag = newest
+            else:
+                _follow(site, machine, attributes)
+                for follower in followers:
+                    follower.reconfigure(machine)
+                etag = newest
+            backoff.succeeded()
         except FAILURES as error:
             complaint = f"the changed metadata can't be followed yet: {error}"
             say(complaint)
             agent.complain(complaint)
-            time.sleep(RETRY_SECONDS)
+            backoff.wait()
 
 
 def _follow(site: Site, machine: Machine, attributes: dict[str, Any]) -> None:

@@ -21,6 +21,10 @@ from node.host.threads import kept
 from node.host.web import WebError
 
 HANG_SECONDS = 300.0
+REASON_SECONDS = 1.0
+"""Another reason alone is written no sooner after the last write. Cloud Storage takes about one write a second to an object:
+https://cloud.google.com/storage/quotas#objects.
+"""
 
 
 class Reporter:
@@ -53,7 +57,10 @@ class Reporter:
         with self._lock:
             self._text, self._name = status.to_json().encode(), bucket_layout.status(status.replica)
             self._told, self._status = time.monotonic(), _lasting(status)
-            if self._status != self._written:
+            written = self._written
+            if written and self._told - self._written_at < REASON_SECONDS:
+                written = replace(written, reason=status.reason)
+            if self._status != written:
                 self._write()
 
     def _beat(self) -> None:

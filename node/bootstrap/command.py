@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import os
 import sys
-import time
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -17,6 +16,7 @@ from node.contract.fields import FormatError
 from node.contract.metadata import Machine
 from node.contract.worker import Worker, is_worker
 from node.host import endpoints
+from node.host.backoff import MetadataBackoff
 from node.host.commands import Commands, LocalCommands, MachineError
 from node.host.metadata_server import Metadata
 from node.host.web import WebError
@@ -27,8 +27,9 @@ RETRY_SECONDS = 10.0
 def main(root: Path = Path("/")) -> None:
     """Retries for ever. Each try has its own deadlines, and the status has the reason meanwhile."""
     metadata, commands = Metadata(), LocalCommands()
+    backoff = MetadataBackoff(metadata, RETRY_SECONDS)
     while not attempt(root, metadata, commands):
-        time.sleep(RETRY_SECONDS)
+        backoff.wait()
 
 
 def begin_anew() -> None:

@@ -19,6 +19,7 @@ pod_logs.py         what a static pod has complained of last
 packets.py          routes and filters that others take away
 threads.py          threads that begin again when an exception ends them
 looking.py          what agents look at again and again
+backoff.py          pauses between tries of costly work that keeps failing
 known_pools.py      the pools that this machine last heard of
 certificates.py     when certificates end
 issuers.py          who has issued them, by which generation of an authority

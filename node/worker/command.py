@@ -4,7 +4,6 @@ and applies the metadata. It exits to be started again as another release.
 
 from __future__ import annotations
 
-import time
 from functools import partial
 from pathlib import Path
 
@@ -13,6 +12,7 @@ from node.bootstrap.worker import configure
 from node.contract.fields import FormatError
 from node.contract.worker import Worker
 from node.host import endpoints, packets
+from node.host.backoff import MetadataBackoff
 from node.host.commands import Commands, LocalCommands, MachineError
 from node.host.files import under
 from node.host.looking import again_and_again, first_document
@@ -48,6 +48,7 @@ def follow(site: Site) -> None:
     """Applies the metadata to the machine, again after each change, until another release was downloaded."""
     etag = said = ""
     looks: Looks | None = None
+    backoff = MetadataBackoff(site.metadata, RETRY_SECONDS)
     while True:
         try:
             document, newest = site.metadata.changed(etag) if etag else site.metadata.instance()
@@ -63,11 +64,12 @@ def follow(site: Site) -> None:
                 looks = Looks(site, worker)
                 _begin(looks, site)
             looks.worker, etag, said = worker, newest, ""
+            backoff.succeeded()
         except (WebError, MachineError, FormatError, OSError, KeyError) as error:
             if str(error) != said:
                 said = str(error)
                 site.say(f"the metadata can't be followed yet: {error}")
-            time.sleep(RETRY_SECONDS)
+            backoff.wait()
 
 
 class Looks:

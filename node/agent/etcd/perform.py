@@ -6,7 +6,7 @@ import shutil
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -22,6 +22,7 @@ from node.contract.metadata import Machine
 from node.contract.peers import peer_url
 from node.contract.restore import Restore, Restored
 from node.host import paths
+from node.host.backoff import Backoff
 from node.host.bucket import Bucket
 from node.host.commands import MachineError
 from node.host.files import under
@@ -29,6 +30,7 @@ from node.host.lock import locked
 from node.manifests.etcd import POD, Beginning, etcd_pod
 from node.planner import steps
 
+RETRY_SECONDS = 2.0
 STOP_SECONDS = 60.0
 """The kubelet notices within 2 s that a manifest was removed, and etcd ends within its 30 s of grace."""
 
@@ -43,17 +45,19 @@ class Performer:
     snapshots: Snapshots
     remember: Callable[[str], None]
     etcdutl: Etcdutl
+    _restores: dict[str, Backoff] = field(default_factory=dict, init=False)
 
     def perform(self, step: steps.Step, machine: Machine, look: Observation, gateway: Gateway) -> str:
         """Returns what was done; empty if there was nothing to do. Raises one of `REFUSALS`, WebError or OSError."""
         if step.needs_snapshot:
-            self.snapshots.before_change(machine, gateway, look.view, time.monotonic())
+            self.snapshots.before_change(type(step), machine, gateway, look.view, time.monotonic())
         match step:
             case steps.Bootstrap():
                 return self._bootstrap(machine, look)
             case steps.Restore(request=request):
+                backoff = self._restores.setdefault(request, Backoff(RETRY_SECONDS))
                 restorer = Restorer(
-                    self.root, self.pods, self.bucket, self.etcdutl, self._set_aside, self._stop
+                    self.root, self.pods, self.bucket, self.etcdutl, self._set_aside, self._stop, backoff
                 )
                 return restorer.perform(request, machine, look, gateway)
             case steps.StandBack(reason=reason):

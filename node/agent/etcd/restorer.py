@@ -18,7 +18,8 @@ import json
 import os
 import shutil
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import BinaryIO, Final
@@ -34,6 +35,7 @@ from node.contract.metadata import Machine
 from node.contract.peers import peer_url
 from node.contract.restore import Source, slug
 from node.host import paths
+from node.host.backoff import Backoff
 from node.host.bucket import Bucket
 from node.host.files import under, write
 from node.manifests.etcd import LONE_CLIENT_PORT, POD, Beginning, etcd_pod
@@ -80,6 +82,10 @@ class Work:
         return self.folder / f"{self.name}.db"
 
     @property
+    def part(self) -> Path:
+        return self.snapshot.with_suffix(".part")
+
+    @property
     def made(self) -> Path:
         return self.folder / self.name
 
@@ -103,7 +109,7 @@ def restored_from(root: Path, cluster_id: str) -> str:
 
 @dataclass(frozen=True)
 class Restorer:
-    """`set_aside` moves the present data away, and `stop` ends etcd. Both are the performer's."""
+    """`set_aside` moves the present data away, and `stop` ends etcd. `backoff` lasts as long as the request."""
 
     root: Path
     pods: Pods
@@ -111,6 +117,7 @@ class Restorer:
     etcdutl: Etcdutl
     set_aside: Callable[[str], None]
     stop: Callable[[], None]
+    backoff: Backoff
 
     def perform(self, request: str, machine: Machine, look: Observation, gateway: Gateway) -> str:
         """Returns the part that was done. Raises RestoreError, MachineError, EtcdError, WebError or OSError."""
@@ -118,15 +125,27 @@ class Restorer:
         work.folder.mkdir(mode=0o700, exist_ok=True)
         claimed = self._claimed(request, machine, look)
         if source.survivor and not claimed:
-            self._check_log()
+            with self._costly(work):
+                self._check_log()
             return self._claim(request, machine, look)
         if not work.made.exists():
             if not work.snapshot.exists():
                 return self._save(work, machine, gateway) if source.survivor else self._fetch(work, source)
-            return self._make(work, machine)
+            with self._costly(work):
+                return self._make(work, machine)
         if not claimed:
             return self._claim(request, machine, look)
         return self._swap(work, request, look)
+
+    @contextmanager
+    def _costly(self, work: Work) -> Iterator[None]:
+        """For parts that read or write all data. What a failed one has written is removed: etcd may need the space."""
+        with self.backoff.trying():
+            try:
+                yield
+            finally:
+                work.part.unlink(missing_ok=True)
+                shutil.rmtree(work.draft, ignore_errors=True)
 
     def _check_log(self) -> None:
         """After the claim the former cluster is given up, so the last disk must be known to be good before."""
@@ -152,13 +171,13 @@ class Restorer:
         found = self.bucket.describe(source.snapshot)
         if found is None:
             raise RestoreError(f"{source.snapshot} isn't in the bucket: name another snapshot, see {GUIDE}")
-        part = work.snapshot.with_suffix(".part")
-        with part.open("wb") as file:
-            hashed = _Hashed(file)
-            self.bucket.download(source.snapshot, hashed)  # type: ignore[arg-type]
-        if found.md5 and hashed.md5 != found.md5:
-            raise RestoreError(f"{source.snapshot} came with another hash than the bucket has of it")
-        part.replace(work.snapshot)
+        with self._costly(work):
+            with work.part.open("wb") as file:
+                hashed = _Hashed(file)
+                self.bucket.download(source.snapshot, hashed)  # type: ignore[arg-type]
+            if found.md5 and hashed.md5 != found.md5:
+                raise RestoreError(f"{source.snapshot} came with another hash than the bucket has of it")
+            work.part.replace(work.snapshot)
         return f"fetched {source.snapshot}, {found.size_bytes} bytes"
 
     def _save(self, work: Work, machine: Machine, gateway: Gateway) -> str:
@@ -179,10 +198,10 @@ class Restorer:
         # Before 3.6.6 etcd goes on listing a learner, which is in nobody's way: what is made here has a list of its own.
         if len(voters) != 1:
             raise RestoreError("waits until etcd has forgotten the members that are lost")
-        part = work.snapshot.with_suffix(".part")
-        with part.open("wb") as file:
-            lone.snapshot(machine.loopback, file)
-        part.replace(work.snapshot)
+        with self._costly(work):
+            with work.part.open("wb") as file:
+                lone.snapshot(machine.loopback, file)
+            work.part.replace(work.snapshot)
         self.pods.remove(POD)
         return "saved all that the disk holds"
 

@@ -28,13 +28,14 @@ from node.contract.bucket_layout import SNAPSHOTS as PREFIX
 from node.contract.metadata import Machine
 from node.contract.snapshots import ENCRYPTION_KEYS, VERIFIED_AT
 from node.contract.snapshots import keys as keys_of
-from node.contract.status import Backup, EtcdView
+from node.contract.status import Backup, EtcdView, Role
 from node.host import paths
 from node.host.bucket import Bucket, Listed
 from node.host.commands import MachineError
 from node.host.files import under
 from node.host.web import CHUNK, WebError
 from node.planner.keeping import Kept, surplus
+from node.planner.steps import Step
 
 LONGEST_SKIP: Final = 12 * 3600.0
 """Seconds: half of the shortest age at which a bucket deletes snapshots."""
@@ -80,8 +81,8 @@ class Snapshots:
         self._looked = float("-inf")
         self._cluster, self._read = "", False
         self._failed, self._failures = 0.0, 0
-        self._members: frozenset[tuple[str, str]] = frozenset()
-        self._members_saved = float("-inf")
+        self._change: tuple[type[Step], set[tuple[str, Role]]] | None = None
+        self._change_saved = float("-inf")
         self.backup: Backup | None = None
         for left in self._folder.glob(f"{_DRAFT}*"):  # An agent that was killed didn't remove its own.
             left.unlink(missing_ok=True)
@@ -145,15 +146,20 @@ class Snapshots:
             self._bucket.remove(name, objects[name].generation)
         return len(going)
 
-    def before_change(self, machine: Machine, gateway: Gateway, view: EtcdView | None, now: float) -> None:
-        """Takes a snapshot before a change of membership, unless it has just taken one for a try that changed nothing.
-        Raises as `take` does.
+    def before_change(
+        self, kind: type[Step], machine: Machine, gateway: Gateway, view: EtcdView | None, now: float
+    ) -> None:
+        """Takes a snapshot before a change of membership, unless it has just taken one for a try that etcd refused. Raises
+        as `take` does.
         """
-        members = frozenset((each.id, each.role) for each in view.members) if view else frozenset()
-        if members and members == self._members and now - self._members_saved < RETRIED_SECONDS:
+        change = (kind, {(each.id, each.role) for each in view.members}) if view else None
+        if change and change == self._change and now - self._change_saved < RETRIED_SECONDS:
             return
-        self.take(machine, gateway, view, now)
-        self._members, self._members_saved = members, now
+        began, last = time.monotonic(), self.backup
+        # Of the same second and revision, it would have the last one's name and content.
+        if not (view and last and (last.taken_at, last.revision) == (_now(), view.revision)):
+            self.take(machine, gateway, view, now)
+        self._change, self._change_saved = change, now + _seconds_since(began)
 
     def take(
         self, machine: Machine, gateway: Gateway, view: EtcdView | None, now: float, *, read: bool = False
@@ -167,11 +173,12 @@ class Snapshots:
             raise SnapshotError(f"{self.backup.problem}. The next one is taken in {left:.0f} s")
         # Only one that was read to its end can say that the database isn't damaged.
         doubt = self.backup.problem if self.backup and self._failures and not read else ""
+        began = time.monotonic()
         try:
             name = self._take(machine, gateway, view, read=read, verified=not doubt)
         except (EtcdError, SnapshotError, MachineError, WebError, OSError) as error:
             self.backup = replace(self.backup or Backup(), problem=f"the last snapshot failed: {error}")
-            self._failed, self._failures = now, self._failures + 1
+            self._failed, self._failures = now + _seconds_since(began), self._failures + 1
             raise
         if doubt and self.backup:
             self.backup = replace(self.backup, problem=doubt)
@@ -238,3 +245,7 @@ def _measured(file: BinaryIO) -> tuple[int, str]:
 
 def _now() -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+
+
+def _seconds_since(began: float) -> int:
+    return int(time.monotonic() - began)

@@ -7,9 +7,10 @@ was read. A prefix of the value in etcd names the key.
 
 from __future__ import annotations
 
+import time
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Protocol
 
@@ -43,7 +44,7 @@ class Apiserver(Protocol):
 @dataclass(frozen=True)
 class Stored:
     """`counts` are by the key's number, 0 for none of ours. `behind` are API paths of Secrets that weren't encrypted with
-    the first key, but not more than a few.
+    the first key.
     """
 
     counts: Mapping[int, int] = field(default_factory=dict)
@@ -56,7 +57,9 @@ class Reencryption:
     def __init__(self, root: Path) -> None:
         self._root = root
         self._next = float("-inf")
-        self._behind = 0
+        self._numbers: tuple[int, ...] = ()
+        self._waiting: tuple[str, ...] = ()
+        self._behind, self._progress = 0, False
         self._refused: dict[str, str] = {}
         self.counted: Encryption | None = None
 
@@ -68,27 +71,34 @@ class Reencryption:
         if len(numbers) < 2:
             self.counted = None
             return ""
-        if now < self._next:
+        if now >= self._next or numbers != self._numbers:
+            self._count(machine, etcd, now)
+        waiting, self._waiting = self._waiting, ()  # After an error, they wait for the next count.
+        if not waiting or self.counted is None:
             return ""
-        self._next = now + REST_SECONDS
-        names = self._names(numbers)
-        stored = look(etcd, machine.address, names, numbers[0], self._refused)
-        if self._refused and not stored.behind:  # Only those are left, so they are tried once more.
-            stored = look(etcd, machine.address, names, numbers[0])
-            self._refused = {}
-        if stored.behind:
-            self._write(stored.behind, apiserver())
-        self.counted = Encryption(
-            tuple((number, stored.counts.get(number, 0)) for number in numbers),
-            stored.counts.get(0, 0),
-            next((f"{path} is refused: {why}" for path, why in sorted(self._refused.items())), ""),
-        )
-        before, self._behind = self._behind, sum(stored.counts.values()) - stored.counts.get(numbers[0], 0)
-        if not stored.behind:
-            return ""
-        if self._behind != before:  # Else the apiserver writes by another key as yet.
+        self._write(waiting[:AT_ONCE], apiserver())
+        self._waiting = waiting[AT_ONCE:]
+        problems = (f"{path} is refused: {why}" for path, why in sorted(self._refused.items()))
+        self.counted = replace(self.counted, problem=next(problems, ""))
+        if self._progress and not self._waiting:
             self._next = now
-        return f"has {len(stored.behind)} Secrets encrypted anew, by key {numbers[0]}"
+        return f"has {min(len(waiting), AT_ONCE)} Secrets encrypted anew, by key {numbers[0]}"
+
+    def _count(self, machine: Machine, etcd: Etcd, now: float) -> None:
+        """Reads all Secrets, and notes those that the next rounds write."""
+        numbers, began = machine.api_server.encryption_keys, time.monotonic()
+        self._numbers, self._waiting = numbers, ()
+        try:
+            stored = look(etcd, machine.address, self._names(numbers), numbers[0])
+        finally:
+            self._next = now + time.monotonic() - began + REST_SECONDS
+        self._waiting = tuple(path for path in stored.behind if path not in self._refused)
+        if not self._waiting:  # Only refused ones are left, so they are tried once more.
+            self._waiting, self._refused = stored.behind, {}
+        counts = tuple((number, stored.counts.get(number, 0)) for number in numbers)
+        self.counted = Encryption(counts, stored.counts.get(0, 0))
+        # Without progress, the API server still writes by another key.
+        self._progress, self._behind = len(stored.behind) != self._behind, len(stored.behind)
 
     def in_use(self, machine: Machine) -> tuple[int, ...]:
         """Returns the numbers of the keys by which Secrets may be encrypted."""
@@ -119,10 +129,8 @@ class Reencryption:
         return found
 
 
-def look(
-    etcd: Etcd, address: str, names: Mapping[bytes, int], first: int, later: Collection[str] = ()
-) -> Stored:
-    """Reads all Secrets, page by page. `later` are paths that aren't to be among `behind`."""
+def look(etcd: Etcd, address: str, names: Mapping[bytes, int], first: int) -> Stored:
+    """Reads all Secrets, page by page."""
     counts: Counter[int] = Counter()
     behind: list[str] = []
     begin = _BEGIN
@@ -130,9 +138,8 @@ def look(
         for key, value in page:
             number = next((each for name, each in names.items() if value.startswith(name)), 0)
             counts[number] += 1
-            if number != first and len(behind) < AT_ONCE:
+            if number != first:
                 namespace, _, name = key.removeprefix(_BEGIN).partition("/")
-                path = f"/api/v1/namespaces/{namespace}/secrets/{name}"
-                behind += [] if path in later else [path]
+                behind.append(f"/api/v1/namespaces/{namespace}/secrets/{name}")
         begin = page[-1][0] + "\0"
     return Stored(counts, tuple(behind))

@@ -7,7 +7,6 @@ import json
 import threading
 import time
 from collections.abc import Callable, Iterator
-from functools import partial
 from pathlib import Path
 
 import pytest
@@ -23,6 +22,7 @@ from node.contract.secret_files import NEEDED
 from node.contract.status import ReplicaStatus
 from node.host import paths
 from node.host.files import under
+from node.host.looking import again_and_again
 from node.host.metadata_server import Metadata
 from node.host.web import WebError
 from tests.node.bootstrap.site import KUBELET, Cloud, Programs, a_root, artifacts
@@ -35,10 +35,18 @@ def root(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def told() -> Iterator[command.Told]:
-    """Ends the agents that a test started."""
-    told = command.Told()
+def told(monkeypatch: pytest.MonkeyPatch) -> Iterator[command.Told]:
+    """Ends the agents that a test started. Their threads only end with the process, so they are held at their next word."""
+    told, runs = command.Told(), threading.Event()
+
+    def say(line: str) -> None:
+        runs.wait()
+        print(line)
+
+    monkeypatch.setattr(command, "_say", say)
+    runs.set()
     yield told
+    runs.clear()
     told.end()
 
 
@@ -72,7 +80,9 @@ def test_routes_follow_an_address_that_comes(
 ) -> None:
     programs = Programs(root)
     monkeypatch.setattr(command, "LocalCommands", lambda: programs)
-    monkeypatch.setattr(command, "again_and_again", partial(command.again_and_again, seconds=0.2))
+    monkeypatch.setattr(
+        command, "again_and_again", lambda look, say, seconds=0.2: again_and_again(look, say, seconds)
+    )
     threading.Thread(target=command.run, args=(root, told), daemon=True).start()
     _wait("it reports", lambda: cloud.bucket.read("status/m1-b.json") is not None)
     cloud.metadata.change(**{"api-internal-address": "10.0.0.99"})

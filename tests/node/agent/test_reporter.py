@@ -38,6 +38,7 @@ class Written(list[bytes]):
         pytest.param(replace(TOLD, database=replace(DATABASE, size_bytes=21 << 20)), 1, id="its-file-grew"),
         pytest.param(replace(TOLD, etcd=replace(ETCD, leader="m2-c")), 2, id="another-leader"),
         pytest.param(replace(TOLD, database=replace(DATABASE, alarms=("NOSPACE",))), 2, id="an-alarm"),
+        pytest.param(replace(TOLD, reason="17 entries behind"), 1, id="another-reason-in-the-same-second"),
         pytest.param(replace(TOLD, phase="leaving"), 2, id="it-leaves"),
     ],
 )

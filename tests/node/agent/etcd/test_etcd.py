@@ -32,7 +32,7 @@ def test_grows_replaces_a_blank_disk_and_shrinks_although_the_leader_leaves(worl
     world.replica("m3-b").boot()
     world.wait("three vote", lambda: world.voters() == {"m1-b", "m2-b", "m3-b"})
     world.wait("three serve", lambda: _serving(world, "m1-b", "m2-b", "m3-b"))
-    # A promotion and the next addition may come in the same second, and their snapshots then have one name.
+    # A promotion and the next addition may come in the same second, and then share their snapshot.
     assert 3 <= world.snapshots() <= 5, (
         "a scheduled one, and one for each of four changes but not for each try"
     )

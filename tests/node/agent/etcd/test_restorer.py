@@ -4,15 +4,20 @@ from __future__ import annotations
 
 from pathlib import Path
 from typing import Any, BinaryIO, cast
+from unittest.mock import Mock
 
 import pytest
 
 from node.agent.etcd.gateway import MemberList
+from node.agent.etcd.perform import Performer
 from node.agent.etcd.restorer import REVISIONS_AHEAD, RestoreError, Restorer, Work, ahead
 from node.agent.kubernetes.static_pods import Pods
 from node.contract.peers import peer_url
+from node.host.backoff import Backoff
+from node.host.bucket import Described
 from node.manifests.etcd import Beginning, etcd_pod
 from node.planner.observed import EtcdMember, Role
+from node.planner.steps import Restore
 from tests.node.manifests.machines import MACHINE
 
 NOON, HOUR = 1_790_000_000.0, 3600
@@ -66,7 +71,9 @@ def _saved(root: Path, other: Role | None) -> bytes:
     pods.place(etcd_pod(MACHINE, Beginning.alone(MACHINE)))
     work.folder.mkdir()
     unused = cast(Any, None)
-    Restorer(root, pods, unused, unused, unused, unused)._save(work, MACHINE, cast(Any, Alone(other)))
+    Restorer(root, pods, unused, unused, unused, unused, Backoff(0))._save(
+        work, MACHINE, cast(Any, Alone(other))
+    )
     return work.snapshot.read_bytes()
 
 
@@ -79,3 +86,26 @@ def test_the_last_disk_is_read_once_no_other_votes(tmp_path: Path, other: Role |
 def test_and_not_while_one_does(tmp_path: Path) -> None:
     with pytest.raises(RestoreError, match="has forgotten the members"):
         _saved(tmp_path, "voter")
+
+
+@pytest.mark.parametrize("fails", ["download", "restore"])
+def test_a_part_that_fills_the_disk_frees_it_and_is_not_repeated_at_once(tmp_path: Path, fails: str) -> None:
+    request = "snapshots/2026-11-25T12:00:00Z-4711-m1-b.db"
+    work, others = Work.of(tmp_path, request), Mock()
+    work.folder.mkdir(parents=True)
+    if fails == "restore":
+        work.snapshot.touch()
+    before = list(work.folder.iterdir())
+
+    def fill(*_: object) -> None:
+        work.draft.mkdir()
+        raise OSError("No space left on device")
+
+    others.describe.return_value, others.revision.return_value = Described("1", 3, ""), 4711
+    getattr(others, fails).side_effect = fill
+    performer = Performer(tmp_path, Pods(tmp_path), others, others, print, others)
+    for _ in range(3):
+        with pytest.raises(OSError, match="No space left"):
+            performer.perform(Restore("m1-b", request), MACHINE, others, others)
+    assert getattr(others, fails).call_count == 1
+    assert list(work.folder.iterdir()) == before

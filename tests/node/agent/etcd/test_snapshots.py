@@ -25,6 +25,7 @@ from node.host import paths
 from node.host.bucket import Described, Listed
 from node.host.commands import MachineError
 from node.host.files import under
+from node.planner.steps import Promote, Remove, Step
 from tests.node.manifests.machines import MACHINE
 
 INTERVAL = 1800
@@ -133,22 +134,45 @@ LEARNER = MemberView("m2-c", "2", "learner", True, True)
 
 
 @pytest.mark.parametrize(
-    ("member", "later", "snapshots"),
+    ("kind", "member", "later", "snapshots"),
     [
-        pytest.param(LEARNER, 1, 1, id="etcd has refused the change"),
-        pytest.param(LEARNER, RETRIED_SECONDS, 2, id="it still refuses a minute later"),
-        pytest.param(replace(LEARNER, role="voter"), 1, 2, id="after a promotion"),
-        pytest.param(replace(LEARNER, id="3"), 1, 2, id="another member of the same name"),
+        pytest.param(Promote, LEARNER, 1, 1, id="etcd has refused the change"),
+        pytest.param(Promote, LEARNER, RETRIED_SECONDS, 2, id="it still refuses a minute later"),
+        pytest.param(Remove, LEARNER, 1, 2, id="another change"),
+        pytest.param(Promote, replace(LEARNER, id="3"), 1, 2, id="another member of the same name"),
     ],
 )
 def test_each_change_has_a_snapshot_and_not_each_try(
-    tmp_path: Path, member: MemberView, later: float, snapshots: int
+    tmp_path: Path, kind: type[Step], member: MemberView, later: float, snapshots: int
 ) -> None:
-    bucket, etcd = FakeBucket(), FakeEtcd()
-    saves = Snapshots(bucket, tmp_path, etcd)  # type: ignore[arg-type]
-    for revision, seen, now in ((12, LEARNER, AT), (13, member, AT + later)):
-        saves.before_change(machine(), etcd, replace(view(revision), members=(seen,)), now)  # type: ignore[arg-type]
+    bucket, etcd = cast(Any, FakeBucket()), cast(Any, FakeEtcd())
+    saves = Snapshots(bucket, tmp_path, etcd)
+    saves.before_change(Promote, machine(), etcd, replace(view(12), members=(LEARNER,)), AT)
+    saves.before_change(kind, machine(), etcd, replace(view(13), members=(member,)), AT + later)
     assert len(bucket.objects) == snapshots
+
+
+def test_pauses_begin_when_a_slow_one_has_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("node.agent.etcd.snapshots._seconds_since", lambda _: 120)
+    bucket, etcd = cast(Any, FakeBucket()), cast(Any, Damaged())
+    saves = Snapshots(bucket, tmp_path, etcd)
+    saves.before_change(Promote, machine(), etcd, view(12), AT)
+    saves.before_change(Promote, machine(), etcd, view(13), AT + 121)
+    assert len(bucket.objects) == 1
+    with pytest.raises(MachineError):
+        saves.take(machine(), etcd, view(14), AT + INTERVAL, read=True)
+    assert not saves.due(machine(), view(15), AT + INTERVAL + 121)
+
+
+def test_one_that_was_read_is_not_overwritten_in_its_second(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("node.agent.etcd.snapshots._now", lambda: "2026-11-25T12:00:00Z")
+    bucket, etcd = cast(Any, FakeBucket()), cast(Any, FakeEtcd())
+    saves = Snapshots(bucket, tmp_path, etcd)
+    name = saves.take(machine(), etcd, view(12), AT, read=True)
+    saves.before_change(Promote, machine(), etcd, view(12), AT)
+    assert bucket.objects[name].notes["verified-by"] == "hash and etcdutl"
 
 
 class Damaged(FakeEtcd):

@@ -91,6 +91,22 @@ def test_many_are_written_some_at_a_time(agent: Reencryption, monkeypatch: pytes
     said = [agent.tend(TWO, cluster, lambda: cluster, number / 10) for number in range(4)]
     assert [each.partition(" Secrets")[0] for each in said] == ["has 3", "has 3", "has 1", ""]
     assert agent.counted == Encryption(((2, 7), (1, 0)))
+    assert cluster.pages == 2 * 5, "all are read before and after, and not in each round"
+
+
+@pytest.mark.parametrize(
+    ("keys", "later"),
+    [
+        pytest.param((2, 1), REST_SECONDS + 1, id="to tell its progress"),
+        pytest.param((1, 2), 1, id="taken back"),
+    ],
+)
+def test_it_counts_again_half_way(agent: Reencryption, keys: tuple[int, ...], later: float) -> None:
+    cluster = Cluster({str(number): OLD for number in range(300)})
+    agent.tend(TWO, cluster, lambda: cluster, 0)
+    agent.tend(replace(TWO, api_server=ApiServer(encryption_keys=keys)), cluster, lambda: cluster, later)
+    assert agent.counted
+    assert sorted(count for _, count in agent.counted.counts) == [100, 200]
 
 
 def test_an_apiserver_that_writes_by_the_former_key_as_yet_is_left_in_peace(agent: Reencryption) -> None:
