@@ -8,6 +8,8 @@ lab's builds, which is what `artifacts` is for. The tests are chapters: each goe
 
 from __future__ import annotations
 
+import gzip
+import hashlib
 import os
 import subprocess
 import sys
@@ -18,21 +20,23 @@ import pytest
 import requests
 import yaml
 
-from lab.machines.bare import authority, image
+from lab.machines.bare import authority, image, publish
 from lab.machines.bare import site as internet
 from lab.network.links import INTERNET
 from lab.toolchain.kubernetes.recipe import ETCD
+from tests.e2e.history import history
 from tests.e2e.lab import on_machines
 from tests.e2e.power_on import published, served
 from tests.e2e.site import ONE, OUTSIDE, THREE, Site, site, vm
-from tests.stack.harness import REGION, ROOT
+from tests.stack.harness import REGION, ROOT, Outcome
+from tests.stack.invariants import BUCKET
 from tests.waiting import until
 
 pytestmark = [*on_machines(timeout=2400), pytest.mark.live]
 
 REPLICA = ONE[0]
 SAID_SECONDS, JOIN_SECONDS = 120.0, 420.0
-"""A machine tries again every ten seconds, and a pull gives up after some."""
+"""A machine tries again after 10 to 90 seconds, and a pull gives up after some."""
 
 _OWN = ("clusterName", "replicas")
 """What a test's stack has of its own; project and region, too."""
@@ -154,6 +158,35 @@ def test_it_grows_to_three(life: Site) -> None:
     life.tell(f"one to three, bare: up in {life.up(THREE):.0f} s")
     life.ready(THREE)
     assert life.members() == dict.fromkeys(["m1-b", "m2-c", "m3-d"], "voter")
+
+
+def test_another_containerd_reaches_one_master_after_another(life: Site) -> None:
+    """The lab builds one version, so this is another archive of the same programs. A wrong digest is typed first."""
+    archive = gzip.compress(
+        gzip.decompress(publish.ensure().file(publish.FILES["containerd"]).read_bytes()), 1
+    )
+    name = publish.FILES["containerd"].rpartition("/")[2]
+    upload = f"{life.cloud.url}/upload/storage/v1/b/{BUCKET}/o?uploadType=media&name=mirror/{name}"
+    requests.post(upload, data=archive, timeout=120).raise_for_status()
+
+    def up(sha256: str) -> Outcome:
+        other = {"mirror": f"gs://{BUCKET}/mirror", "containerd": {"path": name, "sha256": sha256}}
+        return life.stack.up(THREE, artifacts=published(life) | other, check=False)
+
+    def processes() -> list[str]:
+        ask = ("systemctl", "show", "--value", "--property=MainPID", "containerd")
+        return [life.inside(vm(each), *ask) for each in THREE]
+
+    before, patience = processes(), life.stack.gate_deadline_seconds
+    with history(life, "containerd with a wrong digest, then with the right one"):
+        life.stack.gate_deadline_seconds = 45
+        assert "from the mirror has SHA-256" in up("0123456789abcdef" * 4).output
+        assert processes() == before
+        life.stack.gate_deadline_seconds = patience
+        done = up(hashlib.sha256(archive).hexdigest())
+        assert done.code == 0, done.output
+    assert all(now != then for now, then in zip(processes(), before, strict=True))
+    life.ready(THREE)
 
 
 def internet_is(life: Site, **order: Any) -> None:

@@ -17,6 +17,7 @@ from tests.e2e.history import come_to_an_end, cut_off, history, nothing_left
 from tests.e2e.lab import on_machines
 from tests.e2e.site import THREE, Site, site, vm
 from tests.stack.harness import REGION
+from tests.stack.stories import stages, typed
 from tests.waiting import until
 
 pytestmark = [*on_machines(timeout=2400), pytest.mark.live]
@@ -95,8 +96,10 @@ def test_nobody_outside_notices_another(life: Site, name: str) -> None:
 def test_workers_are_exchanged_when_another_signs_their_kubelets(life: Site) -> None:
     """API servers take what a kubelet serves with only from those whom they trust, so logs tell."""
     seen = [_worker(life)]
-    for stage in STAGES:
+    for stage, commands in zip(STAGES, stages("kubeletServing"), strict=True):
         with history(life, f"kubeletServing to {stage}"):
+            typed(life.stack, *commands)
+            assert _trust(life, "kubeletServing", stage) == len(THREE)
             _stage(life, "kubeletServing", stage)
         _ready(life)
         _pods_answer(life)

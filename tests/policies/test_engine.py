@@ -78,6 +78,8 @@ def test_a_pull_requests_comment_tells_the_plan_and_the_rule_that_is_deleted_fir
         "```text",
         "dev: 3 masters → 1 master, no failure tolerated.",
     ]
+    assert re.search(r"by list price: \d+ → \d+ USD a month", top)
+    assert "when gates last waited" in top
     assert "1 to replace" in top
     assert "`voters-leave-one-by-one` (advisory) on `control-plane`: m2-c and m3-d would leave" in top
     assert "delete, to be replaced: api-rule" in folded

@@ -38,7 +38,7 @@ COMMAND_DEADLINE_SECONDS = 300
 GARBAGE_PERCENT = "400"
 """Of the engine's and the providers' Go: memory is there, and they live for seconds (https://pkg.go.dev/runtime)."""
 
-WRITES_STATE_ONCE = {"PULUMI_EXPERIMENTAL": "true", "PULUMI_SKIP_CHECKPOINTS": "true"}
+WRITES_STATE_ONCE = {"PULUMI_SKIP_CHECKPOINTS": "true"}
 """At an update's end, and not at each step, which takes half its time. Only for commands that nobody interrupts."""
 
 SIGNATURE = "4dabf18193072939515e22adb298388d"

@@ -1,47 +1,25 @@
-"""docs/guides/rotate-an-authority.md, typed word for word, with a stage that is taken back and one that is skipped."""
+"""The guides' rotations, typed word for word, with a stage that is taken back and one that is skipped."""
 
 from __future__ import annotations
 
 import re
 import shlex
-from pathlib import Path
 
 import pytest
 
 from tests.conftest import Living
-from tests.stack.harness import Outcome, Stack
 from tests.stack.invariants import broken_promises
+from tests.stack.stories import stages, typed
 
 pytestmark = [pytest.mark.toolchain, pytest.mark.slow, pytest.mark.matrix]
 
-GUIDE = Path(__file__).parents[2] / "docs/guides/rotate-an-authority.md"
 MASTERS = ["m1/b", "m2/c", "m3/d"]
 SET = "config set --path ha-masters:authorities.etcdPeers"
 
 
-def stages() -> list[list[list[str]]]:
-    """The guide's commands without their `pulumi`, up to each `up`."""
-    block = re.search(r"<!-- run: etcdPeers -->\n```console\n(.*?)```", GUIDE.read_text(), re.DOTALL)
-    assert block is not None
-    lines = [shlex.split(line.removeprefix("$ "))[1:] for line in block[1].splitlines()]
-    found: list[list[list[str]]] = [[]]
-    for line in lines:
-        found[-1].append(line)
-        if line[0] == "up":
-            found.append([])
-    return found[:-1]
-
-
-def typed(stack: Stack, *lines: list[str], check: bool = True) -> Outcome:
-    *before, last = lines
-    for line in before:
-        stack.run(*line)
-    return stack.run(*last, check=check)
-
-
 def test_the_members_of_etcd_get_another_authority(living: Living) -> None:
     stack = living(MASTERS)
-    trust, issue, distrust = stages()
+    trust, issue, distrust = stages("etcdPeers")
     plain = stack.inventory()
     typed(stack, *trust)
     assert set(stack.inventory()) - set(plain) == {
@@ -74,3 +52,30 @@ def test_the_members_of_etcd_get_another_authority(living: Living) -> None:
     assert not [name for name in stack.inventory() if re.search(r"::etcd-peer-ca(-key|-cert)?$", name)]
     assert stack.cloud.voters() == ["m1-b", "m2-c", "m3-d"]
     assert broken_promises(stack.cloud.entries()) == []
+
+
+@pytest.mark.parametrize(
+    ("story", "instead"),
+    [
+        ("etcdPeers", "etcdClients"),
+        ("etcdPeers", "frontProxy"),
+        ("cluster", ""),
+        ("encryptionKeys", ""),
+    ],
+)
+def test_each_story_ends_with_a_second_generation(living: Living, story: str, instead: str) -> None:
+    """`instead` is rotated "in the same way". That of kubelets needs workers: `tests/e2e/test_rotation.py`."""
+    stack = living(MASTERS[:1])
+    before = set(stack.inventory())
+    for stage in stages(story):
+        typed(stack, *([word.replace(story, instead or story) for word in line] for line in stage))
+    after = set(stack.inventory())
+    assert len(after - before) == len(before - after) > 0
+    assert broken_promises(stack.cloud.entries()) == []
+
+
+def test_the_story_of_tokens_has_to_wait_before_its_last_stage(living: Living) -> None:
+    stack = living(MASTERS[:1])
+    trust, issue, distrust = stages("serviceAccounts")
+    typed(stack, *trust, *issue)
+    assert "pods may have older ones for another" in typed(stack, *distrust, check=False).output

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +14,7 @@ import pytest
 
 from tests.conftest import Living
 from tests.stack.harness import Stack
+from tests.waiting import until
 
 pytestmark = [pytest.mark.toolchain, pytest.mark.slow]
 
@@ -73,6 +75,20 @@ def test_a_stopped_master_is_told_and_fails_the_check_by_night(living: Living) -
     assert code == 0
     for line in ('master_serving{cluster="dev",master="m2-c"} 0.0', 'failures_tolerated{cluster="dev"} 0.0'):
         assert f"ha_masters_{line}" in metrics.splitlines()
+
+
+def test_a_watch_follows_the_cluster_and_ends_with_its_last_verdict(living: Living) -> None:
+    stack = living([M1])
+    command = [sys.executable, "-m", "admin", "status", "--json", "--watch", "0.2"]
+    with subprocess.Popen(command, cwd=stack.folder, env=stack.environment, stdout=subprocess.PIPE) as watch:
+        machines = (json.loads(line)["masters"][0]["machine"] for line in watch.stdout or ())
+        try:
+            assert next(machines) == "RUNNING"
+            stack.cloud.compute("POST", "zones/europe-west1-b/instances/dev-m1-b/stop")
+            until("two looks at a stopped machine", lambda: next(machines) == next(machines) == "TERMINATED")
+        finally:
+            watch.send_signal(signal.SIGINT)
+        assert watch.wait(timeout=30) == 3
 
 
 def test_swapping_the_only_master_that_is_down_is_told_to_be_in_vain(living: Living) -> None:
