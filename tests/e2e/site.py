@@ -14,6 +14,7 @@ from urllib.parse import quote
 import requests
 
 from lab.toolchain import ensure
+from node.contract.bucket_layout import STATUSES
 from node.manifests.units import AGENT
 from tests.e2e import gaps, load
 from tests.e2e.lab import READY_SECONDS, Lab, cloud_of_machines
@@ -35,6 +36,8 @@ WORKERS = [{"name": "web", "zones": [f"{REGION}-b", f"{REGION}-c"], "size": 1, "
 
 ONE, THREE = ["m1/b"], ["m1/b", "m2/c", "m3/d"]
 
+_OBJECTS = f"storage/v1/b/{BUCKET}/o"
+
 
 @dataclass
 class Site(Lab):
@@ -54,11 +57,20 @@ class Site(Lab):
 
     def statuses(self) -> dict[str, dict[str, Any]]:
         """What each master reported last, by its identity."""
-        objects = f"{self.cloud.url}/storage/v1/b/{BUCKET}/o"
-        listed = requests.get(objects, params={"prefix": "status/"}, timeout=10).json().get("items", [])
-        paths = [f"{objects}/{quote(each['name'], safe='')}?alt=media" for each in listed]
-        texts = [requests.get(path, timeout=10).json() for path in paths]
+        texts = [
+            requests.get(f"{self.url_of(name)}?alt=media", timeout=10).json()
+            for name in self.objects(STATUSES)
+        ]
         return {text["replica"]: text for text in texts}
+
+    def objects(self, prefix: str) -> list[str]:
+        """Names in the cluster's bucket, sorted."""
+        listed = requests.get(f"{self.cloud.url}/{_OBJECTS}", params={"prefix": prefix}, timeout=10).json()
+        return sorted(str(each["name"]) for each in listed.get("items", []))
+
+    def url_of(self, name: str) -> str:
+        """Of an object in the cluster's bucket."""
+        return f"{self.cloud.url}/{_OBJECTS}/{quote(name, safe='')}"
 
     def members(self) -> dict[str, str]:
         """Role of each member by its name, as the freshest healthy master sees etcd."""

@@ -3,29 +3,24 @@
 from __future__ import annotations
 
 import json
-import re
 import threading
 import time
-from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 import requests
 
-from node.contract.pools import CONTENT_DIGITS
 from tests.crash import operator
-from tests.crash.world import World, differences, world
-from tests.e2e import history
-from tests.e2e.serving import budget, deployment
-from tests.e2e.site import Site, vm
-from tests.soak.changes import Asked, Change, Fault
-from tests.stack.harness import REGION
+from tests.e2e import gaps, history
+from tests.e2e.serving import PORT, budget, graceful
+from tests.e2e.site import OUTSIDE, Site, vm
+from tests.e2e.visits import KIND, visits
+from tests.soak.changes import MASTER_TYPES, UNTOLD_SECONDS, VETERAN, Asked, Change, Fault
+from tests.soak.leaks import Leaks
+from tests.stack.harness import REGION, entry
 
 JOIN_SECONDS = 420.0
-_SUFFIXED = re.compile(rf"(dev-web-(?:[a-z]|[0-9a-f]{{{CONTENT_DIGITS}}}))-[a-z0-9]{{4}}\b")
-MORE_MEMORY_MB = 15.0
-"""An agent that has lived through it all may have grown by so much."""
 
 
 @dataclass
@@ -44,45 +39,57 @@ class Report:
 def live(life: Site, first: Asked, changes: Iterator[Change], seconds: float) -> Report:
     """Raises AssertionError at a lost write, a broken promise, or an update that doesn't come to its end."""
     _settle(life, first)
-    for each in (deployment("web", 3), budget("web", maxUnavailable=1)):
-        life.kubectl("apply", "-f", "-", stdin=json.dumps(each))
-    stood, memory = _standing(life), _memory(life, first)
-    report, end, now = Report(), time.monotonic() + seconds, first
-    for change in changes:
-        if time.monotonic() > end:
-            break
-        _make(life, change, report)
-        now = change.stands
-        life.tell(f"  agents: {_memory(life, now):.0f} MB")
-    _make(life, Change(now, first), report)
-    report.leaks = differences(stood, _standing(life))
-    if (members := life.members()) != history.voters(first.replicas):
-        report.leaks.append(f"members of etcd: {members}")
-    if len(spaces := life.machines_namespaces()) != len(life.machines()):
-        report.leaks.append(f"network namespaces of {len(life.machines())} machines: {spaces}")
-    grown = _memory(life, first) - memory
-    life.tell(f"agents have grown by {grown:.1f} MB")
-    if grown > MORE_MEMORY_MB:
-        report.leaks.append(f"an agent's memory: {grown:.1f} MB more than at first")
+    service = _serve(life)
+    report, leaks = Report(), Leaks(life, first)
+    for change in _there_and_back(first, changes, time.monotonic() + seconds):
+        report.changes += 1
+        title = f"{report.changes}. {change}"
+        beyond, left = _make(life, change, title, service), leaks.after(change)
+        for said in (*beyond, *left):
+            life.tell(f"  NOT WELL: {said}")
+        report.beyond += [f"{title}: {said}" for said in beyond]
+        report.leaks += [f"{title}: {said}" for said in left]
     return report
 
 
-def _make(life: Site, change: Change, report: Report) -> None:
-    number = report.changes + 1
-    with history.history(life, f"{number}. {change}") as told:
+def _there_and_back(first: Asked, changes: Iterator[Change], end: float) -> Iterator[Change]:
+    """Changes until `end` (monotonic), and then the one that leads back to the first config."""
+    stands = first
+    while time.monotonic() < end:
+        change = next(changes)
+        yield change
+        stands = change.stands
+    yield Change(stands, first)
+
+
+def _serve(life: Site) -> str:
+    """Returns the address of a Service whose pods run on the workers."""
+    for each in (graceful("web", 3), budget("web", maxUnavailable=1)):
+        life.kubectl("apply", "-f", "-", stdin=json.dumps(each))
+    life.kubectl("expose", "deployment/web", "--port=80", f"--target-port={PORT}")
+    life.names_and_services()
+    life.kubectl("rollout", "status", "deployment/web", "--timeout=110s")
+    return str(life.get("service/web")["spec"]["clusterIP"])
+
+
+def _make(life: Site, change: Change, title: str, service: str) -> list[str]:
+    """Returns which clients waited longer than was to be expected."""
+    _configure(life, change.asked)
+    expected = change.expected_gap_seconds(life.stack.run("preview").output)
+    with history.history(life, title) as told, visits(life, service, beside=vm(VETERAN), rate=10) as visitor:
         if change.fault and change.fault.kind == "cut":
-            _cut_off(life, change.asked, change.fault)
+            _cut_off(life, change.fault)
         elif change.fault or change.taken_back:
-            with _struck(life, change):
-                _configure(life, change.asked)
+            with _struck(life, change.fault):
                 life.stack.run(*operator.UP, check=False)
         _settle(life, change.stands)
-    report.changes = number
-    longest = max(each.seconds for each in told.longest)
-    if longest > change.expected_gap_seconds:
-        said = f"{longest:.0f} s without an answer, expected were {change.expected_gap_seconds:.0f} at most"
-        report.beyond.append(f"{number}. {change}: {said}")
-        life.tell(f"  {said}")
+        visited = visitor.stop()
+    unserved = gaps.longest(visited, KIND, visited[0].end, visited[-1].end)
+    life.tell(f"  expected were {expected:.0f} s at most; the Service's {unserved}")
+    bounds = [(gap, expected) for gap in told.longest]
+    if change.fault is None or change.fault.whom != VETERAN:  # The visitor is on its network.
+        bounds.append((unserved, UNTOLD_SECONDS))
+    return [f"{gap}, expected were {most:.0f} s at most" for gap, most in bounds if gap.seconds > most]
 
 
 def _settle(life: Site, asked: Asked) -> None:
@@ -95,16 +102,19 @@ def _settle(life: Site, asked: Asked) -> None:
 def _configure(life: Site, asked: Asked) -> None:
     pool = {"name": "web", "zones": [f"{REGION}-b"], "drainTimeout": "2m"}
     life.stack.config |= {
-        "masters": {"machineType": asked.master_type},
+        "replicas": [
+            entry(each) | {"machineType": MASTER_TYPES[0] if each == VETERAN else asked.master_type}
+            for each in asked.replicas
+        ],
+        "api": {"authorizedNetworks": [OUTSIDE], "extraNames": ["soak.example.com"] * asked.named},
         "pools": [pool | {"size": asked.size, "machineType": asked.worker_type}],
         "etcd": {"separateEvents": asked.events},
     }
     life.stack.configure(asked.replicas)
 
 
-def _cut_off(life: Site, asked: Asked, fault: Fault) -> None:
+def _cut_off(life: Site, fault: Fault) -> None:
     """By Ctrl-C twice, unless it has ended by then."""
-    _configure(life, asked)
     over = threading.Event()
 
     def interrupt(pid: int) -> None:
@@ -118,15 +128,12 @@ def _cut_off(life: Site, asked: Asked, fault: Fault) -> None:
 
 
 @contextmanager
-def _struck(life: Site, change: Change) -> Iterator[None]:
+def _struck(life: Site, fault: Fault | None) -> Iterator[None]:
     """The fault comes while the block runs, or right after it, and is mended before the next update."""
-    fault = change.fault
     if fault is None:
         yield
         return
-    stay = [each for each in change.before.replicas if each in change.asked.replicas]
-    name = vm(stay[fault.whom % len(stay)])
-    ended = threading.Event()
+    name, ended = vm(fault.whom), threading.Event()
 
     def strike() -> None:
         ended.wait(fault.after)
@@ -144,21 +151,3 @@ def _struck(life: Site, change: Change) -> Iterator[None]:
     finally:
         ended.set()
         thread.join()
-
-
-def _standing(life: Site) -> World:
-    return counted(world(life.folder / "cloud" / "simulator.sqlite"))
-
-
-def counted(there: World) -> World:
-    """Workers and templates never get a former name again, so they are counted without their suffixes."""
-    found: World = {}
-    for kind, names in there.items():
-        alike = Counter(_SUFFIXED.sub(r"\1", name) for name in names)
-        found[kind] = [f"{name} #{number}" for name, many in alike.items() for number in range(1, many + 1)]
-    return found
-
-
-def _memory(life: Site, asked: Asked) -> float:
-    """Of the largest agent, in MB."""
-    return max(life.agent(vm(each))[1] for each in asked.replicas)

@@ -6,7 +6,7 @@ from itertools import islice
 
 import pytest
 
-from tests.soak.changes import ALONE_SECONDS, MASTERS, RULE_SECONDS, Asked, Change, Fault, changes
+from tests.soak.changes import MASTERS, VETERAN, Asked, Change, Fault, changes
 
 DRAWN = [change for seed in range(1, 21) for change in islice(changes(seed, Asked()), 50)]
 
@@ -42,22 +42,26 @@ def test_a_machine_is_struck_only_where_two_others_stand() -> None:
             assert min(len(change.before.replicas), len(change.asked.replicas)) >= 3
 
 
+def test_the_veteran_stays_and_is_never_halted() -> None:
+    for change in DRAWN:
+        assert VETERAN in change.asked.replicas
+        assert change.fault is None or (change.fault.whom, change.fault.kind) != (VETERAN, "halt")
+
+
+MOVES = "Address: its rule is deleted and created again: expect 5 to 20 s without the API."
+ALONE = "Nobody stands in for it: the API is gone while it restarts, for up to a minute."
+
+
 @pytest.mark.parametrize(
-    ("asked", "seconds"),
+    ("plan", "fault", "seconds"),
     [
-        pytest.param(
-            Asked(size=3), RULE_SECONDS, id="workers cost the API nothing that a loss of a leader doesn't"
-        ),
-        pytest.param(Asked(MASTERS[:1]), RULE_SECONDS, id="to a sole master"),
-        pytest.param(Asked(MASTERS), RULE_SECONDS, id="to five"),
+        pytest.param("", None, 5, id="the plan tells of no gap"),
+        pytest.param("", Fault("cut", 5), 5, id="nor does Ctrl-C bring one then"),
+        pytest.param("", Fault("halt", 5, MASTERS[1]), 20, id="a machine is struck"),
+        pytest.param(MOVES, None, 20, id="the address moves"),
+        pytest.param(MOVES, Fault("cut", 5), 80, id="cut off between the two rules"),
+        pytest.param(ALONE, None, 60, id="a sole master's API server restarts"),
     ],
 )
-def test_what_clients_have_to_expect(asked: Asked, seconds: float) -> None:
-    assert Change(Asked(), asked).expected_gap_seconds == seconds
-    assert Change(Asked(), asked, Fault("cut", 5)).expected_gap_seconds >= seconds
-
-
-def test_minutes_are_expected_only_where_a_sole_master_restarts() -> None:
-    sole = Asked(MASTERS[:1])
-    assert Change(sole, Asked(sole.replicas, events=True)).expected_gap_seconds == ALONE_SECONDS
-    assert Change(sole, Asked(sole.replicas, size=2)).expected_gap_seconds == RULE_SECONDS
+def test_clients_have_to_expect_what_the_plan_says(plan: str, fault: Fault | None, seconds: float) -> None:
+    assert Change(Asked(), Asked(size=2), fault).expected_gap_seconds(plan) == seconds

@@ -292,11 +292,7 @@ class Stack:
 
     def configure(self, replicas: Replicas, **config: Any) -> None:
         """Writes the stack's config file, as an operator edits it."""
-        listed = [
-            {"name": name, "zone": f"{REGION}-{letter}"}
-            for name, letter in (replica.split("/") for replica in replicas)
-        ]
-        keys = {"clusterName": CLUSTER, "replicas": listed, **self.config, **config}
+        keys = {"clusterName": CLUSTER, "replicas": list(map(entry, replicas)), **self.config, **config}
         file = self.config_file
         salt = yaml.safe_load(file.read_text()).get("encryptionsalt") if file.exists() else None
         document: dict[str, Any] = {
@@ -309,6 +305,12 @@ class Stack:
         if salt:
             document["encryptionsalt"] = salt
         file.write_text(yaml.safe_dump(document))
+
+
+def entry(replica: str) -> dict[str, str]:
+    """`m1/b` as the config's list has it."""
+    name, letter = replica.split("/")
+    return {"name": name, "zone": f"{REGION}-{letter}"}
 
 
 def _without_secret(document: dict[str, Any]) -> dict[str, Any]:
