@@ -6,6 +6,8 @@ config:
   gcp:project: my-project
   # The region of all masters and of the API's address. It can't change later.
   gcp:region: europe-west1
+  # How often the provider asks whether Google has finished an operation. Longer saves quota, and slows each step.
+  gcp:pollInterval: 2s
 
   # Prefix of every resource's name, up to 22 characters. It can't change later.
   ha-masters:clusterName: prod

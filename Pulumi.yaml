@@ -9,6 +9,10 @@ options:
 
 # Keys with their defaults in brackets. Pulumi.gcp-example.yaml shows each with its values.
 config:
+  # How often the provider asks whether Google has finished an operation. Its default of 10 s delays each step of an update,
+  # also the one between the two rules of an address that moves.
+  gcp:pollInterval:
+    value: 2s
   clusterName:
     type: string
     description: Prefix of every resource's name; up to 22 lower-case letters, digits and hyphens. It can't change later

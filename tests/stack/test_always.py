@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 import pytest
 
 from tests.conftest import Living
@@ -11,6 +13,19 @@ pytestmark = [pytest.mark.toolchain, pytest.mark.slow]
 
 M1, M2, M3 = "m1/b", "m2/c", "m3/d"
 ALWAYS = {"loadBalancer": "always"}
+
+
+def test_the_next_rule_comes_soon_after_google_has_deleted_the_former(living: Living) -> None:
+    """By its own default, the provider asks every 10 s whether an operation is done."""
+    stack = living([M1])
+    stack.cloud.fault(method="compute.forwardingRules.delete", action={"type": "delay", "seconds": 1})
+    began = stack.cloud.last()
+    stack.up([M1], api=ALWAYS)
+    first = {entry.get("methodId"): entry["time"] for entry in reversed(stack.cloud.entries(began))}
+    deleted, created = (
+        datetime.fromisoformat(first[f"compute.forwardingRules.{verb}"]) for verb in ("delete", "insert")
+    )
+    assert timedelta(seconds=1) < created - deleted < timedelta(seconds=10)
 
 
 def test_the_rule_is_replaced_once_and_never_again(living: Living) -> None:

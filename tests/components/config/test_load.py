@@ -144,7 +144,8 @@ def test_a_pin_that_cannot_be_read_ends_the_run(tmp_path: Path, monkeypatch: pyt
 
 
 def test_the_project_file_declares_every_key() -> None:
-    declared = yaml.safe_load((ROOT / "Pulumi.yaml").read_text())["config"]
+    everything = yaml.safe_load((ROOT / "Pulumi.yaml").read_text())["config"]
+    declared = {key: declaration for key, declaration in everything.items() if not key.startswith("gcp:")}
     assert set(declared) == set(KNOWN[""])
     required = [key for key, declaration in declared.items() if "default" not in declaration]
     assert required == ["clusterName", "replicas"]
