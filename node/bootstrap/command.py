@@ -11,7 +11,9 @@ from functools import partial
 from pathlib import Path
 
 from node.bootstrap import master, worker
+from node.bootstrap.beat import Beat, Report
 from node.bootstrap.every_machine import Site, update_zipapp
+from node.contract import timings
 from node.contract.fields import FormatError
 from node.contract.metadata import Machine
 from node.contract.worker import Worker, is_worker
@@ -25,11 +27,13 @@ RETRY_SECONDS = 10.0
 
 
 def main(root: Path = Path("/")) -> None:
-    """Retries for ever. Each try has its own deadlines, and the status has the reason meanwhile."""
+    """Retries for ever. Each try has its own deadlines, and a fresh status has the last reason meanwhile."""
     metadata, commands = Metadata(), LocalCommands()
     backoff = MetadataBackoff(metadata, RETRY_SECONDS)
-    while not attempt(root, metadata, commands):
-        backoff.wait()
+    beat = Beat(timings.STATUS_BEAT)
+    with beat.beating():
+        while not attempt(root, metadata, commands, tell=beat.keep):
+            backoff.wait()
 
 
 def begin_anew() -> None:
@@ -38,10 +42,14 @@ def begin_anew() -> None:
 
 
 def attempt(
-    root: Path, metadata: Metadata, commands: Commands, restart: Callable[[], None] = begin_anew
+    root: Path,
+    metadata: Metadata,
+    commands: Commands,
+    restart: Callable[[], None] = begin_anew,
+    tell: Callable[[Report], object] = lambda report: report(),
 ) -> bool:
     """Returns whether this machine is set up now. Prints to the serial console what is missing. `restart` is called if
-    another release has come, which may be the one that can set it up.
+    another release has come, which may be the one that can set it up. `tell` makes the report of a master's failure.
     """
     try:
         document, _ = metadata.instance()
@@ -61,11 +69,11 @@ def attempt(
     return _tried(
         machine.replica,
         partial(master.prepare, site, machine, attributes),
-        partial(master.report, site, machine),
+        lambda reason: tell(partial(master.report, site, machine, reason)),
     )
 
 
-def _tried(name: str, set_up: Callable[[], None], report: Callable[[str], None] | None = None) -> bool:
+def _tried(name: str, set_up: Callable[[], None], report: Callable[[str], object] | None = None) -> bool:
     try:
         set_up()
     except Exception as error:  # Whatever it is, the next try may meet another machine or another release.

@@ -61,18 +61,23 @@ def configure(
             behind.unlink()
 
 
-def report(site: Site, machine: Machine, reason: str) -> None:
-    """Writes nothing while the agent runs, as at a second boot. The agent has the same failure, and reports it itself."""
+def report(site: Site, machine: Machine, reason: str) -> bool:
+    """Returns False, and writes nothing, while the agent runs, as at a second boot. The agent has the same failure, and
+    reports it itself. It may also start at this moment, so the status only replaces the one from before the question.
+    """
     status = ReplicaStatus(
         machine.cluster, machine.replica, machine.instance_id, "", "failed", f"bootstrap: {reason}"
     )
+    bucket, name = site.bucket(machine.bucket), bucket_layout.status(machine.replica)
     try:
+        before = bucket.describe(name)
         code, _ = site.commands.run("systemctl", "is-active", "--quiet", AGENT, allow=_NOT_ACTIVE)
         if code == 0:
-            return
-        site.bucket(machine.bucket).write(bucket_layout.status(machine.replica), status.to_json().encode())
+            return False
+        bucket.write(name, status.to_json().encode(), match=before.generation if before else "0")
     except (WebError, MachineError, KeyError) as error:
         print(f"ha-masters: the reason can't be told to the bucket: {error}", flush=True)
+    return True
 
 
 def _secrets(site: Site, machine: Machine) -> tuple[str, dict[str, str]]:
