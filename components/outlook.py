@@ -11,7 +11,7 @@ from components.edits.rollout import each_takes
 from components.present import Present, Told, Unseen, announce_now, down, go_on, look_now
 from components.present.authorities import keep_trusted
 from components.present.encryption import keep_readable
-from components.present.ledger import announce_ledger
+from components.present.ledger import announce_ledger, keep_expected
 from components.present.versions import keep_startable
 from components.preview.announce import announce
 from components.standing.facts import Standing
@@ -49,10 +49,12 @@ def outlook(standing: Standing, config: StackConfig) -> Outlook:
     now = look_now(standing.masters, config)
     if now is not None:
         moves = standing.identities != {replica.identity for replica in config.replicas}
-        announce_ledger(config, each_takes(found.notes), changes=moves or bool(found.notes))
+        announce_ledger(config, changes=moves or bool(found.notes))
     keep_readable(now, standing, config)
     keep_trusted(now, standing, config)
     with_gone = look_now((*standing.masters, *standing.gone), config) if standing.gone else now
     keep_startable(with_gone, standing, config)
     go_on(standing, config)
+    if now is not None:
+        keep_expected(config, each_takes(found.notes))
     return Outlook(standing, now, announce_now(now, config), restored)

@@ -20,17 +20,14 @@ DOES = {
 }
 
 
-def each_takes(notes: Sequence[Note]) -> tuple[int, int] | None:
-    """Returns the minutes that the farthest reach takes for each master; None if none is affected."""
-    return MINUTES.get(max((each.reach for each in notes if each.masters), default=Reach.OUTSIDE))
+def each_takes(notes: Sequence[Note]) -> dict[str, tuple[int, int]]:
+    """Returns the minutes that the plan names for each affected master, by its identity."""
+    return {identity: MINUTES[reach] for identity, reach in _farthest(notes).items() if reach in MINUTES}
 
 
 def rollout(notes: Sequence[Note], standing: Standing) -> tuple[str, ...]:
     """Returns one line for each reach, and its effect if no other master can serve meanwhile."""
-    farthest: dict[str, Reach] = {}
-    for each in notes:
-        for identity in each.masters:
-            farthest[identity] = max(each.reach, farthest.get(identity, Reach.OUTSIDE))
+    farthest = _farthest(notes)
     lines = []
     for reach in (Reach.TAKEN_OVER, Reach.RESTARTED, Reach.REPLACED):
         who = sorted(identity for identity, most in farthest.items() if most is reach)
@@ -48,6 +45,14 @@ def rollout(notes: Sequence[Note], standing: Standing) -> tuple[str, ...]:
             "stops at the first one's turn."
         )
     return tuple(lines)
+
+
+def _farthest(notes: Sequence[Note]) -> dict[str, Reach]:
+    farthest: dict[str, Reach] = {}
+    for each in notes:
+        for identity in each.masters:
+            farthest[identity] = max(each.reach, farthest.get(identity, Reach.OUTSIDE))
+    return farthest
 
 
 def _line(reach: Reach, who: list[str]) -> str:

@@ -12,7 +12,7 @@ cluster_reader.py   reads the cluster's bucket into a ClusterStatus
 cluster_status.py   the cluster's state as plain values
 verdicts/           the decisions, pure
 wait.py             waits for an open verdict
-measured.py         records how long that took
+measured.py         records how long that took, and what was expected
 
 docs/decisions/0009-gates-ask-for-the-truth.md says why each gate checks the cluster in every run.
 """

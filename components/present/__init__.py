@@ -10,7 +10,7 @@ authorities.py   refuses the next stage of a rotation before the last one is com
 encryption.py    refuses to remove an encryption key that is in use
 members.py       stops an update before it deletes a member of etcd
 waits.py         how long the gates waited in the last updates
-ledger.py        how long the last update took
+ledger.py        how long the last update took, and what was expected of it
 program.py       what the program does with all that
 """
 

@@ -1,15 +1,18 @@
-"""Tells in previews how long the gates waited in the last update, and compares that with the expected time."""
+"""Tells in previews how long the gates waited in the last update, and compares that with what was expected of it."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from functools import partial
 
 import pulumi
 
 from components.config import StackConfig
+from components.gates.measured import Minutes, expect
 from components.google.bucket import Bucket
 from components.google.running import google
-from components.present.waits import Wait, last_waits
+from components.google.side_by_side import side_by_side
+from components.present.waits import DEADLINE_SECONDS, Wait, last_waits
 from components.resource_names import Names
 from components.wording import duration, listed
 
@@ -19,19 +22,24 @@ TOGETHER_SECONDS = 2 * 3600.0
 ENDED = {"joined": "all had joined", "api": "the API answered", "left": "all others had left"}
 
 
-def announce_ledger(config: StackConfig, expected: tuple[int, int] | None, *, changes: bool) -> None:
-    """Prints the last times, if this is a preview with changes and there are any. `expected`: the minimum and maximum of
-    minutes for each master.
+def keep_expected(config: StackConfig, minutes: Mapping[str, Minutes]) -> None:
+    """Leaves what the plan expects of each master for the gates. Only updates do that, and they go on if it fails or takes
+    long.
     """
+    if not pulumi.runtime.is_dry_run():
+        side_by_side({"expected": partial(expect, _bucket(config), minutes)}, DEADLINE_SECONDS)
+
+
+def announce_ledger(config: StackConfig, *, changes: bool) -> None:
+    """Prints the last times, if this is a preview with changes and there are any."""
     if not changes or not pulumi.runtime.is_dry_run():
         return
-    bucket = Bucket(google(), Names(config.cluster_name, config.project).bucket)
-    if text := told(last_waits(bucket), expected, config.cluster_name):
+    if text := told(last_waits(_bucket(config)), config.cluster_name):
         pulumi.log.info(text)
 
 
-def told(waits: Sequence[Wait], expected: tuple[int, int] | None, cluster: str) -> str:
-    """Returns one or two lines on the last update whose gates waited; empty if there are no times."""
+def told(waits: Sequence[Wait], cluster: str) -> str:
+    """Returns lines on the last update whose gates waited; empty if there are no times."""
     if not waits:
         return ""
     youngest = min(each.age_seconds for each in waits)
@@ -45,13 +53,20 @@ def told(waits: Sequence[Wait], expected: tuple[int, int] | None, cluster: str) 
         parts += [f"{words} after {duration(each.seconds)}" for each in last if each.kind == kind]
     if not parts:
         return ""
-    lines = [f"{cluster}, when gates last waited ({duration(youngest)} ago): {listed(parts)}."]
-    if expected and masters:
-        lines.append(f"  {_compared(max(each.seconds for each in masters), expected)}")
-    return "\n".join(lines)
+    first = f"{cluster}, when gates last waited ({duration(youngest)} ago): {listed(parts)}."
+    return "\n".join([first, *_compared(masters)])
 
 
-def _compared(longest: float, expected: tuple[int, int]) -> str:
-    low, high = expected
-    verdict = "longer than" if longest > high * 60 else "not longer than"
-    return f"That is {verdict} the {low} to {high} min that are expected of each master now."
+def _compared(masters: Sequence[Wait]) -> list[str]:
+    """Returns a line for the masters with the same expectation and verdict."""
+    alike: dict[str, list[str]] = {}
+    for each in masters:
+        if each.expected:
+            low, high = each.expected
+            verdict = "longer than" if each.seconds > high * 60 else "not longer than"
+            alike.setdefault(f"{verdict} the {low} to {high} min", []).append(each.replica)
+    return [f"  For {listed(who)} that is {words} that were expected then." for words, who in alike.items()]
+
+
+def _bucket(config: StackConfig) -> Bucket:
+    return Bucket(google(), Names(config.cluster_name, config.project).bucket)

@@ -9,7 +9,7 @@ from functools import partial
 
 import requests
 
-from components.gates.measured import MEASURED, gate_of
+from components.gates.measured import MEASURED, Minutes, gate_of, minutes_of
 from components.google.bucket import Bucket
 from components.google.moments import moment
 from components.google.side_by_side import side_by_side
@@ -19,12 +19,15 @@ DEADLINE_SECONDS = 3.0
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """`age_seconds` is the time since the wait ended, by the storage server's clock."""
+    """`age_seconds` is the time since the wait ended, by the storage server's clock. `expected` is what the plan of that
+    update said; None if it said nothing.
+    """
 
     kind: str
     replica: str
     seconds: float
     age_seconds: float
+    expected: Minutes | None = None
 
 
 def last_waits(bucket: Bucket) -> list[Wait]:
@@ -42,4 +45,4 @@ def _wait(path: str, document: object, now: datetime, ended: datetime) -> Wait |
     seconds = document.get("seconds") if isinstance(document, Mapping) else None
     if not isinstance(seconds, int | float):
         return None
-    return Wait(*gate_of(path), float(seconds), max(0.0, (now - ended).total_seconds()))
+    return Wait(*gate_of(path), float(seconds), max(0.0, (now - ended).total_seconds()), minutes_of(document))

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import pytest
+import requests
 
 from tests.conftest import Living
 from tests.stack.harness import Stack
-from tests.stack.invariants import broken_promises
+from tests.stack.invariants import BUCKET, broken_promises
 
 pytestmark = [pytest.mark.toolchain, pytest.mark.slow]
 
@@ -94,6 +95,8 @@ def test_a_changed_image_rolls_one_master_at_a_time(living: Living) -> None:
     stack.up([M1, M2, M3], masters={"machineType": "e2-standard-4"})
     stack.settled()
     assert broken_promises(stack.cloud.entries()) == []
+    measured = f"{stack.cloud.url}/storage/v1/b/{BUCKET}/o/measured%2Fready%2Fm3-d.json?alt=media"
+    assert requests.get(measured, timeout=30).json()["expectedMinutes"] == [2, 4], "those of a restart"
 
 
 def test_a_dead_master_is_swapped(living: Living) -> None:

@@ -13,6 +13,7 @@ from components.gates.measured import gate_of, name, record
 class FakeBucket:
     def __init__(self, error: Exception | None = None) -> None:
         self.written: dict[str, Any] = {}
+        self.texts: dict[str, bytes] = {}
         self.error = error
 
     def write(self, path: str, document: dict[str, Any]) -> bool:
@@ -20,6 +21,14 @@ class FakeBucket:
             raise self.error
         self.written[path] = document
         return True
+
+    def text(self, path: str) -> bytes:
+        if self.error:
+            raise self.error
+        return self.texts.get(path, b"")
+
+    def remove(self, path: str) -> None:
+        del self.texts[path]
 
 
 @pytest.mark.parametrize(
@@ -45,3 +54,11 @@ def test_other_gates_are_not_measured() -> None:
 
 def test_an_update_goes_on_where_it_cannot_be_kept() -> None:
     record(FakeBucket(requests.ConnectionError("gone")), "ready", {"replica": "m1-b"}, 3)  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize("text", [b"{", b"[1, 2]", b'{"expectedMinutes": [1]}', b"\xff"])
+def test_a_wait_is_kept_without_an_expectation_that_cannot_be_read(text: bytes) -> None:
+    bucket = FakeBucket()
+    bucket.texts["measured/expected/m1-b.json"] = text
+    record(bucket, "ready", {"replica": "m1-b"}, 3)  # type: ignore[arg-type]
+    assert bucket.written == {"measured/ready/m1-b.json": {"seconds": 3}}

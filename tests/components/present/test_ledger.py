@@ -1,41 +1,57 @@
-"""What gates measured the last time, beside what is expected."""
+"""What gates measured the last time, beside what was expected then."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from pathlib import Path
+from unittest.mock import MagicMock
+
+import pulumi
 import pytest
 
+from components import outlook
+from components.edits.findings import Findings, Note, Reach
+from components.gates.measured import MEASURED, record
+from components.google.bucket import Bucket
+from components.google.provider_config import ProviderConfig
+from components.google.transport import Google
+from components.present import ledger
 from components.present.ledger import told
 from components.present.waits import Wait
+from components.resource_names import Names
+from components.standing.facts import KnownMaster, Standing
+from lab.simulator.client import Client
+from lab.simulator.server import Simulator
+from tests.components.present.test_look import of_one
+from tests.components.recording import NOBODY
 
 DAYS = 3 * 86_400.0
-READY = (Wait("ready", "m2-c", 51, DAYS + 60), Wait("ready", "m1-b", 48, DAYS + 120))
+READY = (Wait("ready", "m2-c", 51, DAYS + 60, (1, 2)), Wait("ready", "m1-b", 48, DAYS + 120, (1, 2)))
 
 
 @pytest.mark.parametrize(
-    ("waits", "expected", "lines"),
+    ("waits", "lines"),
     [
-        pytest.param((), (1, 2), [], id="nothing is known"),
+        pytest.param((), [], id="nothing is known"),
         pytest.param(
             READY,
-            (1, 2),
             [
                 "dev, when gates last waited (3 days ago): m1-b was ready after 48 s and m2-c after 51 s.",
-                "  That is not longer than the 1 to 2 min that are expected of each master now.",
+                "  For m1-b and m2-c that is not longer than the 1 to 2 min that were expected then.",
             ],
             id="as expected",
         ),
         pytest.param(
-            (*READY, Wait("ready", "m3-d", 250, DAYS)),
-            (1, 2),
+            (*READY, Wait("ready", "m3-d", 250, DAYS, (1, 2))),
             [
                 "dev, when gates last waited (3 days ago): m1-b was ready after 48 s, m2-c after 51 s and m3-d after 4 min.",
-                "  That is longer than the 1 to 2 min that are expected of each master now.",
+                "  For m1-b and m2-c that is not longer than the 1 to 2 min that were expected then.",
+                "  For m3-d that is longer than the 1 to 2 min that were expected then.",
             ],
             id="longer",
         ),
         pytest.param(
             (Wait("api", "", 12, DAYS), Wait("joined", "", 95, DAYS + 20), Wait("left", "", 30, DAYS)),
-            None,
             [
                 "dev, when gates last waited (3 days ago): all had joined after 95 s, the API answered after 12 s and all "
                 "others had left after 30 s."
@@ -44,12 +60,79 @@ READY = (Wait("ready", "m2-c", 51, DAYS + 60), Wait("ready", "m1-b", 48, DAYS + 
         ),
         pytest.param(
             (Wait("api", "", 12, DAYS), Wait("joined", "", 95, 9 * 86_400)),
-            None,
             ["dev, when gates last waited (3 days ago): the API answered after 12 s."],
             id="an earlier update isn't told of",
         ),
-        pytest.param((Wait("turn", "m1-b", 1, 5),), None, [], id="a gate that nobody asks about"),
+        pytest.param((Wait("turn", "m1-b", 1, 5),), [], id="a gate that nobody asks about"),
     ],
 )
-def test_the_ledger(waits: tuple[Wait, ...], expected: tuple[int, int] | None, lines: list[str]) -> None:
-    assert told(waits, expected, "dev").splitlines() == lines
+def test_the_ledger(waits: tuple[Wait, ...], lines: list[str]) -> None:
+    assert told(waits, "dev").splitlines() == lines
+
+
+FLAG = Note("a flag", 1, 2, Reach.TAKEN_OVER, ("m1-b", "m2-c"))
+IMAGE = Note("an image", 1, 2, Reach.REPLACED, ("m1-b",))
+
+
+class Runs:
+    """Runs the program's outlook on a bucket at `url`, without all that isn't the ledger's."""
+
+    def __init__(self, url: str, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setenv("GOOGLE_STORAGE_CUSTOM_ENDPOINT", f"{url}storage/v1/")
+        through = Google(ProviderConfig.read({"accessToken": "lab-owner@lab"}.get))
+        monkeypatch.setattr(ledger, "google", lambda: through)
+        others = ("announce", "restore", "preflight", "look_now", "go_on", "announce_now")
+        for other in (*others, "keep_readable", "keep_trusted", "keep_startable"):
+            monkeypatch.setattr(outlook, other, MagicMock())
+        self._monkeypatch, self._config = monkeypatch, of_one()
+        self.name = Names(self._config.cluster_name, self._config.project).bucket
+        self.bucket = Bucket(through, self.name)
+
+    def up(self, *notes: Note, **seconds: float) -> None:
+        """`seconds` are the waits of the gates that the update reaches, such as `m1_b=3`."""
+        assert self._run(notes, preview=False) == []
+        for replica, waited in seconds.items():
+            record(self.bucket, "ready", {"replica": replica.replace("_", "-")}, waited)
+
+    def preview(self, *notes: Note) -> list[str]:
+        """Returns the comparisons."""
+        return self._run(notes, preview=True)[1:]
+
+    def _run(self, notes: tuple[Note, ...], *, preview: bool) -> list[str]:
+        said: list[str] = []
+        self._monkeypatch.setattr(pulumi.log, "info", lambda text: said.extend(text.splitlines()))
+        self._monkeypatch.setattr(pulumi.runtime, "is_dry_run", lambda: preview)
+        self._monkeypatch.setattr("components.edits.admit", lambda *_: Findings(notes=notes))
+        outlook.outlook(Standing(masters=(KnownMaster("m1-b", "europe-west1-b"),)), self._config)
+        return said
+
+
+@pytest.fixture
+def runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Runs]:
+    simulator = Simulator(tmp_path).start()
+    made = Runs(f"{simulator.url}/", monkeypatch)
+    assert Client(simulator.url).post("/storage/v1/b?project=lab-project", {"name": made.name}).status == 200
+    yield made
+    simulator.stop()
+
+
+def test_a_wait_is_compared_with_what_its_own_update_expected_of_that_master(runs: Runs) -> None:
+    runs.up(FLAG, IMAGE, m1_b=200, m2_c=200)
+    written, _ = runs.bucket.listed(MEASURED)
+    runs.up()
+    for next_one in (FLAG, IMAGE):
+        assert runs.preview(next_one) == [
+            "  For m1-b that is not longer than the 3 to 6 min that were expected then.",
+            "  For m2-c that is longer than the 1 to 2 min that were expected then.",
+        ]
+    assert runs.bucket.listed(MEASURED)[0] == written, "previews and an update without changes write nothing"
+
+
+def test_what_an_interrupted_update_expected_does_not_count_for_the_next(runs: Runs) -> None:
+    runs.up(FLAG)
+    runs.up(m1_b=200)
+    assert runs.preview(FLAG) == []
+
+
+def test_an_update_goes_on_where_its_expectation_cannot_be_kept(monkeypatch: pytest.MonkeyPatch) -> None:
+    Runs(NOBODY, monkeypatch).up(FLAG, m1_b=200)
