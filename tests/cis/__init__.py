@@ -5,4 +5,5 @@ facts.py  what of a machine is looked at
 written.py  the same of what the program writes
 live.py  the same of a machine of the lab
 judge.py  whether a check passes
+results.py  all checks of one machine: ok, explained or failed
 """

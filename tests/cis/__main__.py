@@ -1,6 +1,6 @@
 """`python -m tests.cis MACHINE…` judges machines of the lab, by default all that are on; `--guide` writes the guide.
 
-Exit status 1 if a check fails that is not explained.
+Exit status 1 if a check fails that is not explained, or if no machine is on.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import subprocess
 import sys
 
 from tests.cis import guide, live
-from tests.cis.judge import checks, judge
+from tests.cis.results import results
 
 
 def main() -> int:
@@ -22,19 +22,15 @@ def main() -> int:
     if given.guide:
         guide.write()
         return 0
-    failed = 0
-    for machine in given.machines or _on():
-        facts = live.ask(machine)
-        for check in checks():
-            if not check.is_for(facts.role):
-                continue
-            said = judge(check, facts)
-            expected = check.passes_on(facts.role)
-            failed += bool(said) and expected
-            word = "ok" if not said else "FAIL" if expected else "explained"
-            print(
-                f"{machine}  {word:<9}  {check.id:<7} {check.title}{f': {said}' if said else ''}", flush=True
-            )
+    machines = given.machines or _on()
+    if not machines:
+        print("No machine is on, so nothing was judged. `make up` starts a cluster.", file=sys.stderr)
+        return 1
+    failed = False
+    for machine in machines:
+        for each in results(live.ask(machine)):
+            failed |= each.word == "FAIL"
+            print(each, flush=True)
     return 1 if failed else 0
 
 

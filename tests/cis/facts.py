@@ -20,7 +20,9 @@ class File:
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """`flags` by program, as its process was given them; `config` is the kubelet's file, kube-proxy's for a `cluster`."""
+    """`flags` by program, as its process was given them; the etcd for events is `etcd-events`. `config` is the kubelet's
+    file, kube-proxy's for a `cluster`.
+    """
 
     name: str
     role: Role

@@ -10,10 +10,19 @@ from typing import Any
 
 import yaml
 
+from node.host import paths
+from node.manifests import events
 from tests.cis.facts import Facts
 
 CHECKS = Path(__file__).with_name("checks.yaml")
 EXPECTED = ("is", "not", "has", "lacks", "least", "set", "default", "differs")
+EVENTS_MANIFEST = f"{paths.MANIFESTS}/{events.POD}.json"
+OF_EVENTS = {
+    "etcd": events.POD,
+    f"{paths.MANIFESTS}/etcd.json": EVENTS_MANIFEST,
+    paths.ETCD_DATA: paths.EVENTS_DATA,
+}
+"""What checks name of the main etcd, and the same of the etcd for events."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,8 +52,24 @@ def checks() -> list[Check]:
 
 
 def judge(check: Check, facts: Facts) -> str:
-    """Returns why it doesn't pass; empty if it does."""
-    says = check.says
+    """Returns why it doesn't pass; empty if it does. A check of etcd has to pass for each etcd of the machine. Raises
+    LookupError if a program doesn't run.
+    """
+    said = _judged(check.says, facts)
+    has_events = events.POD in facts.flags or EVENTS_MANIFEST in facts.files
+    if not said and has_events and (says := _for_events(check.says)) and (said := _judged(says, facts)):
+        return f"{events.POD}: {said}"
+    return said
+
+
+def _for_events(says: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    """Returns the same check of the etcd for events; None if it is no check of etcd."""
+    key = "file" if "file" in says else "flag"
+    subject, space, flag = says.get(key, "").partition(" ")
+    return {**says, key: f"{OF_EVENTS[subject]}{space}{flag}"} if subject in OF_EVENTS else None
+
+
+def _judged(says: Mapping[str, Any], facts: Facts) -> str:
     if "file" in says:
         return _file(says, facts)
     if "flag" in says:

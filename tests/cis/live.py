@@ -1,4 +1,4 @@
-"""What of a machine of the lab is looked at: its processes, the kubelet's file, modes and owners, in one call."""
+"""What of a machine of the lab is looked at: its role, its processes, the kubelet's file, modes and owners, in one call."""
 
 from __future__ import annotations
 
@@ -9,9 +9,16 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
-from tests.cis.facts import Facts, File, flags_of
+from node.contract import metadata
+from node.host import paths
+from node.host.metadata_server import DEFAULT
+from node.manifests import events
+from tests.cis.facts import Facts, File, Role, flags_of
 
 LAB = Path(sys.executable).with_name("lab")
+ROLES: dict[str, Role] = {metadata.REPLICA: "master", metadata.WORKER_CONFIG: "worker"}
+"""By an attribute of the VM's metadata. What runs doesn't tell: a master's API server may be down."""
+
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet")
 PATHS = (
     "/etc/kubernetes/manifests/*.json",
@@ -22,7 +29,8 @@ PATHS = (
     "/etc/systemd/system/kubelet.service",
     "/srv/kubernetes",
     "/srv/kubernetes/*",
-    "/mnt/disks/etcd/data",
+    paths.ETCD_DATA,
+    paths.EVENTS_DATA,
 )
 TEXTS = (
     "/srv/kubernetes/encryption.json",
@@ -33,6 +41,10 @@ TEXTS = (
 
 _NUL, _LINE = "\\0", "\\n"
 SCRIPT = f"""
+for name in {" ".join(ROLES)}; do
+  curl -sf --noproxy '*' --max-time 10 -o /dev/null -H 'Metadata-Flavor: Google' \\
+    "{DEFAULT}/computeMetadata/v1/instance/attributes/$name" && echo "attribute $name"
+done
 for directory in /proc/[0-9]*; do
   read -r name < "$directory/comm" 2>/dev/null || continue
   case "$name" in {"|".join(each[:15] for each in PROGRAMS)})
@@ -51,7 +63,7 @@ true
 
 
 def ask(machine: str, run: Callable[..., subprocess.CompletedProcess[str]] = subprocess.run) -> Facts:
-    """Raises CalledProcessError where the machine can't be asked."""
+    """Raises CalledProcessError where the machine can't be asked, or as `parse` does."""
     done = run(
         [str(LAB), "ssh", machine, "bash", "-s"], input=SCRIPT, check=True, capture_output=True, text=True
     )
@@ -59,14 +71,20 @@ def ask(machine: str, run: Callable[..., subprocess.CompletedProcess[str]] = sub
 
 
 def parse(machine: str, said: str) -> Facts:
+    """Reads what `SCRIPT` has printed. Raises LookupError if that doesn't tell the machine's role."""
+    role: Role | None = None
     flags: dict[str, dict[str, str]] = {}
     files: dict[str, File] = {}
     texts: dict[str, str] = {}
     for line in said.splitlines():
         kind, _, rest = line.partition(" ")
-        if kind == "process":
+        if kind == "attribute":
+            role = ROLES[rest]
+        elif kind == "process" and rest.strip():  # One that has just ended has no command line.
             first, *words = rest.split()
-            flags[first.rpartition("/")[2]] = flags_of(words)
+            given = flags_of(words)
+            of_events = given.get("data-dir", "").startswith(f"{paths.EVENTS_DATA}/")
+            flags[events.POD if of_events else first.rpartition("/")[2]] = given
         elif kind == "file" and (found := re.fullmatch(r"(\d+) (\S+) (.+)", rest)):
             files[found[3]] = File(found[1][-3:], found[2])
         elif kind == "text":
@@ -75,5 +93,6 @@ def parse(machine: str, said: str) -> Facts:
         if path in files:
             files[path] = File(files[path].mode, files[path].owner, text)
     config = json.loads(texts.get("/etc/kubernetes/kubelet.json", "{}"))
-    role = "master" if "kube-apiserver" in flags else "worker"
-    return Facts(machine, role, flags, config, files)  # type: ignore[arg-type]
+    if role is None:
+        raise LookupError(f"the metadata of {machine} don't tell whether it is a master or a worker")
+    return Facts(machine, role, flags, config, files)

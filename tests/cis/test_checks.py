@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import subprocess
+import sys
 from collections import Counter
 from typing import Any
 
 import pytest
 
+from node.host.metadata_server import DEFAULT
+from tests.cis import __main__ as command
 from tests.cis import guide, live, written
 from tests.cis.facts import Facts, File
 from tests.cis.judge import Check, checks, judge
+from tests.node.bootstrap.metadata_server import MetadataServer
 
 WRITTEN = (written.master(), written.of_a_worker(), written.cluster())
 HERE = [
@@ -96,7 +100,8 @@ def test_a_program_that_does_not_run_is_no_absent_flag() -> None:
         judge(of(flag="kube-scheduler a", set=False), FACTS)
 
 
-SAID = """process etcd --client-cert-auth=true --name=m1-b
+SAID = """attribute replica
+process etcd --client-cert-auth=true --name=m1-b
 process kube-apiserver --profiling=false
 process /opt/ha-masters/bin/kubelet --hostname-override=dev-m1-b
 file 600 root:root /etc/kubernetes/kubelet.json
@@ -130,6 +135,69 @@ def test_a_machine_is_read() -> None:
     assert asked == [[str(live.LAB), "ssh", "dev-m1-b", "bash", "-s"]]
 
 
-def test_the_script_is_one() -> None:
-    done = subprocess.run(["bash", "-n"], input=live.SCRIPT, text=True, check=False)
-    assert done.returncode == 0
+@pytest.mark.parametrize(("attribute", "role"), [("replica", "master"), ("worker-config", "worker")])
+def test_the_script_asks_the_metadata_for_the_role(attribute: str, role: str) -> None:
+    with MetadataServer({attribute: "any"}).serving() as server:
+        script = live.SCRIPT.replace(DEFAULT, server.url).replace("/proc/[0-9]*", "/proc/self")
+        done = subprocess.run(["bash", "-s"], input=script, text=True, check=True, capture_output=True)
+    assert live.parse("m", done.stdout).role == role
+
+
+def test_a_machine_without_a_role_is_not_taken_for_a_worker() -> None:
+    with pytest.raises(LookupError, match="whether it is a master or a worker"):
+        live.parse("m", "process kubelet\n")
+
+
+def test_a_master_without_its_api_server_fails(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    said = SAID.replace("kube-apiserver --profiling=false", "")
+    monkeypatch.setattr(live, "ask", lambda machine: live.parse(machine, said))
+    monkeypatch.setattr(sys, "argv", ["cis", "dev-m1-b"])
+    assert command.main() == 1
+    lines = [line for line in capsys.readouterr().out.splitlines() if "kube-apiserver doesn't run" in line]
+    assert {line.split()[1] for line in lines} == {"FAIL"}
+
+
+MAIN = "process etcd --data-dir=/mnt/disks/etcd/data --client-cert-auth="
+EVENTS = "process etcd --data-dir=/mnt/disks/etcd/events/17 --client-cert-auth="
+VERIFIES = of(flag="etcd client-cert-auth", **{"is": "true"})
+
+
+def master(*lines: str) -> Facts:
+    return live.parse("m", "\n".join(["attribute replica", *lines]))
+
+
+@pytest.mark.parametrize(
+    ("lines", "said"),
+    [
+        pytest.param([f"{MAIN}true", f"{EVENTS}true"], "", id="both pass"),
+        pytest.param([f"{MAIN}false", f"{EVENTS}true"], "is false; expected: is true", id="the main one"),
+        pytest.param(
+            [f"{EVENTS}false", f"{MAIN}true"], "etcd-events: is false; expected: is true", id="events"
+        ),
+    ],
+)
+def test_each_etcd_is_judged(lines: list[str], said: str) -> None:
+    assert judge(VERIFIES, master(*lines)) == said
+
+
+def test_each_etcd_s_files_are_judged() -> None:
+    folders = ("file 700 root:root /mnt/disks/etcd/data", "file 755 root:root /mnt/disks/etcd/events")
+    said = judge(of(file="/mnt/disks/etcd/data", mode="700"), master(EVENTS, *folders))
+    assert said == "etcd-events: /mnt/disks/etcd/events has mode 755"
+
+
+def test_no_etcd_stands_in_for_the_other() -> None:
+    with pytest.raises(LookupError, match="etcd doesn't run"):
+        judge(VERIFIES, master(f"{EVENTS}true"))
+    with pytest.raises(LookupError, match="etcd-events doesn't run"):
+        judge(
+            VERIFIES, master(f"{MAIN}true", "file 600 root:root /etc/kubernetes/manifests/etcd-events.json")
+        )
+
+
+def test_without_machines_nothing_passes(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(command, "_on", list)
+    monkeypatch.setattr(sys, "argv", ["cis"])
+    assert command.main() == 1

@@ -6,9 +6,10 @@ import json
 
 from components.base_addons.kube_proxy import objects
 from components.base_addons.pods import Api
+from node.contract.events_etcd import EventsEtcd, EventsMember
 from node.contract.secret_files import NEEDED
 from node.host import paths
-from node.manifests import controllers, etcd, files, kubelet, worker
+from node.manifests import controllers, etcd, events, files, kubelet, worker
 from node.manifests.apiserver import apiserver_pod
 from node.manifests.etcd import Beginning
 from node.manifests.pod import Pod
@@ -25,12 +26,13 @@ def master() -> Facts:
         controllers.controller_manager_pod(MACHINE),
         controllers.scheduler_pod(MACHINE),
         etcd.etcd_pod(MACHINE, Beginning.new(MACHINE)),
+        events.events_pod(MACHINE, EventsEtcd("dev", 17, (EventsMember("m1-b", "10.0.0.2", "2a"),))),
     ]
     secret = dict.fromkeys(NEEDED, "") | {"secrets-encryption.key": "key"}
     laid = {each.path: _file(each) for each in files.configuration(MACHINE, secret)}
     laid |= {f"{paths.MANIFESTS}/{pod['metadata']['name']}.json": File("600") for pod in pods}
     laid |= {paths.secret(name): File("600") for name in NEEDED}
-    laid |= {paths.SECRETS: File("700"), paths.ETCD_DATA: File("700")}
+    laid |= {paths.SECRETS: File("700"), paths.ETCD_DATA: File("700"), paths.EVENTS_DATA: File("700")}
     laid["/etc/systemd/system/kubelet.service"] = UNIT
     flags = {pod["metadata"]["name"]: flags_of(pod["spec"]["containers"][0]["command"]) for pod in pods} | {
         "kubelet": flags_of(kubelet.kubelet_unit(MACHINE).split())

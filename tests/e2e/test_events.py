@@ -12,6 +12,7 @@ from collections.abc import Iterator
 import pytest
 
 from node.contract import ports
+from tests.e2e.benchmark import passing
 from tests.e2e.history import come_to_an_end, history, settled
 from tests.e2e.lab import on_machines
 from tests.e2e.site import ONE, THREE, Site, identity, site, vm
@@ -46,6 +47,10 @@ def life(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         made.ready(THREE)
         one_again(made, THREE)
         yield made
+
+
+def test_both_etcds_pass_the_cis_benchmark(life: Site) -> None:
+    assert {"etcd", "etcd-events"} <= passing(life, vm(THREE[0])).flags.keys()
 
 
 def test_a_lost_quorum_heals_by_itself_and_the_api_serves(life: Site) -> None:

@@ -17,6 +17,7 @@ from node.contract.base_addons import LABEL
 from tests.conformance import images, upstream
 from tests.conformance.judging import Ended
 from tests.conformance.running import run
+from tests.e2e.benchmark import passing
 from tests.e2e.lab import on_machines
 from tests.e2e.serving import deployment
 from tests.e2e.site import ONE, SERVED_SECONDS, Site, site, vm
@@ -68,6 +69,10 @@ def test_pods_run_on_them(life: Site) -> None:
     life.kubectl("rollout", "status", "deployment/sleeper", "--timeout=90s")
     nodes = {each["spec"]["nodeName"] for each in _pods(life, "sleeper")}
     assert {name.rpartition("-")[0] for name in nodes} == {"dev-web-b", "dev-web-c"}
+
+
+def test_master_and_workers_pass_the_cis_benchmark(life: Site) -> None:
+    assert sorted(passing(life, name).role for name in life.nodes()) == ["master", "worker", "worker"]
 
 
 def test_each_is_asked_for_logs_and_commands(life: Site) -> None:
