@@ -77,6 +77,7 @@ def export(
         pulumi.export("internalKubeconfig", pulumi.Output.secret(_admin(config, pki, endpoint.inside.url)))
     pulumi.export("serviceAccountIssuer", SERVICE_ACCOUNT_ISSUER)
     pulumi.export("serviceAccountJwks", pulumi.Output.all(*pki.service_account_keys.public_pems).apply(jwks))
+    pulumi.export("kubeletAuthorities", pki.kubelet_authorities_pem)
     pulumi.export("replicas", replica_table(replicas, names))
     if config.workers:
         pulumi.export("pools", pool_table(config))

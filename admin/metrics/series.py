@@ -126,6 +126,10 @@ def _masters(of: _Cluster, present: Present) -> Iterator[Metric]:
         yield of.each("events_serving", "1 where a master's etcd for events takes them", serving, "master")
         sizes = [(name, each.size_bytes) for name, each in events if each.serving]
         yield of.each("events_database_bytes", "The file of the etcd for events", sizes, "master")
+    steps = [((*name, s.step.name), _seconds(s.step.since)) for name, s in statuses if s.step]
+    yield of.each(
+        "step_since_timestamp_seconds", "Since when a master's planner is at a step", steps, "master", "step"
+    )
     ends = [(n, _seconds(s.certificates.expires)) for n, s in statuses if s.certificates]
     yield of.each(
         "certificate_expiry_timestamp_seconds", "When a master's first certificate ends", ends, "master"

@@ -11,10 +11,10 @@ import json
 from typing import Any, Final
 
 from components.base_addons.pods import NAMESPACE, Object, confined, daemon_set, labelled
-from components.base_addons.rights import binding, role
+from components.base_addons.rights import binding, role, rule
 from node.contract import ports
 from node.contract.node_labels import CONTROL_PLANE
-from node.contract.scraping import TARGETS
+from node.contract.scraping import HTTP, HTTPS, METRICS, SELF_SIGNED, TARGETS
 
 NAME: Final = "managed-prometheus"
 INTERVAL: Final = "60s"
@@ -28,9 +28,14 @@ KEPT: Final = (
     "etcd_mvcc_db_total_size_in(_use_in)?_bytes",
     "etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)",
     "etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)",
+    "leader_election_master_status",
+    "workqueue_depth",
+    "scheduler_(pending_pods|schedule_attempts_total)",
+    "kubelet_(running_containers|running_pods|runtime_operations_errors_total)",
+    "kubelet_pleg_relist_duration_seconds_(count|sum)",
 )
 """Regular expressions for the names of metrics that are sent. Google charges for each sample, and an API server alone has
-tens of thousands of series.
+tens of thousands of series. Of controllers and kubelets, no histogram's buckets are sent.
 """
 
 _LABELS = {"k8s-app": NAME}
@@ -47,7 +52,9 @@ def monitoring(image: str, project: str, region: str, cluster: str) -> Object:
     rights = {"name": _RIGHTS}
     items = [
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": _NAMED},
-        role(rights, [{"nonResourceURLs": ["/metrics"], "verbs": ["get"]}]),
+        role(
+            rights, [{"nonResourceURLs": [METRICS], "verbs": ["get"]}, rule("", ["nodes/metrics"], ["get"])]
+        ),
         binding(rights, _RIGHTS, {"kind": "ServiceAccount", **_NAMED}),
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": _NAMED | {"labels": _LABELS}, "data": files},
         daemon_set(NAME, _LABELS, _pod(image), files),
@@ -58,10 +65,14 @@ def monitoring(image: str, project: str, region: str, cluster: str) -> Object:
 def configuration(project: str, region: str, cluster: str) -> dict[str, Any]:
     """Returns Prometheus' configuration. It reads YAML, which includes JSON. The external labels identify the cluster in
     Cloud Monitoring: https://cloud.google.com/monitoring/api/resources#tag_prometheus_target.
+
+    The controllers create their certificates at each start, so nothing can verify those. They are asked on loopback.
     """
-    known = {
-        "tls_config": {"ca_file": f"{_ACCOUNT}/ca.crt"},
-        "authorization": {"credentials_file": f"{_ACCOUNT}/token"},
+    with_token = {"scheme": "https", "authorization": {"credentials_file": f"{_ACCOUNT}/token"}}
+    asked: dict[str, Object] = {
+        HTTP: {"scheme": "http"},
+        HTTPS: {**with_token, "tls_config": {"ca_file": f"{_ACCOUNT}/ca.crt"}},
+        SELF_SIGNED: {**with_token, "tls_config": {"insecure_skip_verify": True}},
     }
     return {
         "global": {
@@ -70,15 +81,14 @@ def configuration(project: str, region: str, cluster: str) -> dict[str, Any]:
         },
         "scrape_configs": [
             {
-                "job_name": scheme,
-                "scheme": scheme,
+                "job_name": kind,
                 "http_sd_configs": [{"url": f"http://127.0.0.1:{ports.AGENT}{path}"}],
                 "metric_relabel_configs": [
                     {"source_labels": ["__name__"], "regex": "|".join(KEPT), "action": "keep"}
                 ],
-                **(known if scheme == "https" else {}),
+                **asked[kind],
             }
-            for scheme, path in TARGETS.items()
+            for kind, path in TARGETS.items()
         ],
     }
 

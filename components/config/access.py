@@ -25,10 +25,11 @@ TAKEN = {
     ports.ETCD_PEER: "etcd's peers",
     ports.ETCD_METRICS: "etcd's metrics",
     ports.PRE_STOP: "etcd's preStop hook",
+    ports.RELAY: "the agent's metrics",
     10248: "the kubelet's health",
     ports.KUBELET: "the kubelet",
-    10257: "the controller manager",
-    10259: "the scheduler",
+    ports.CONTROLLER_MANAGER: "the controller manager",
+    ports.SCHEDULER: "the scheduler",
 }
 """Ports of the masters that are in use."""
 

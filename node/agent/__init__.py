@@ -7,6 +7,8 @@ reporter.py        writes it, at each change and every 10 s
 reports.py         what the other masters report
 series.py          the same as series for Prometheus; pure
 scraped.py         what a Prometheus beside the agent asks for, where there is one
+relay.py           metrics from loopback for a Prometheus elsewhere, which has a token
+jobs.py            where each process serves its metrics; pure
 metadata_watch.py  the machine becomes what its metadata ask for
 command.py         `node.pyz agent`: the loop, and what runs beside it
 etcd/              etcd's members, data, snapshots and upkeep

@@ -26,6 +26,7 @@ from node.agent.kubernetes.local_apiserver import LocalHost
 from node.agent.kubernetes.versions_seen import VersionsSeen
 from node.agent.loop import Agent
 from node.agent.own_status import Beside
+from node.agent.relay import Relay
 from node.agent.workers import issuer
 from node.agent.workers.issuer_keys import IssuerKeys
 from node.agent.workers.pool_keeper import PoolKeeper
@@ -190,6 +191,7 @@ def _start_others(site: Site, machine: Machine, agent: Agent, *, followed: str) 
         ("upgrades", partial(again_and_again, partial(_in_turn, machine, site, agent), _say)),
         ("addons", addons.run),
         ("series", partial(scraped.serve, agent, lambda: addons.monitored)),
+        ("relay", partial(again_and_again, Relay(lambda: agent.machine, root).look, _say)),
     ):
         kept(name, run_it, _say)
 

@@ -83,7 +83,6 @@ class Agent:
         self._observation: Observation | None = None
         self._wanted: tuple[str, ...] = ()
         self._main: MainEtcd | None = None
-        self._step, self._step_since = "", 0.0
         self._acted = time.monotonic()
         self._wake, self._stopping = threading.Event(), threading.Event()
 
@@ -140,7 +139,7 @@ class Agent:
         if self._reporter.last is None:
             return None
         interval = self._next.config.backup_interval_seconds
-        return Look(*self._reporter.last, len(self._wanted), interval, self._step, self._step_since)
+        return Look(*self._reporter.last, len(self._wanted), interval)
 
     @property
     def main_etcd(self) -> MainEtcd | None:
@@ -204,8 +203,7 @@ class Agent:
         if damaged and not isinstance(step, Restore):
             self._fail(machine, damaged)
             return RETRY_SECONDS
-        if type(step).__name__ != self._step:
-            self._step, self._step_since = type(step).__name__, time.time()
+        self._status.planned(step)
         leads = look.view is not None and look.health.leader == machine.replica
         self._main = (
             MainEtcd.of(look.members or (), self._wanted, data.member_id, leads=leads) if look.view else None

@@ -18,13 +18,13 @@ from node.agent.kubernetes.static_pods import Pods
 from node.agent.kubernetes.trust import Trust
 from node.agent.kubernetes.versions_seen import Seen, versions
 from node.contract.metadata import Machine
-from node.contract.status import DataDirectory, EventsView, PoolsView, ReplicaStatus
+from node.contract.status import DataDirectory, EventsView, PlannedStep, PoolsView, ReplicaStatus
 from node.host import certificates, paths
 from node.host.certificates import first_to_expire
 from node.host.files import under
 from node.manifests import etcd
 from node.planner import maintenance
-from node.planner.steps import Nothing
+from node.planner.steps import Nothing, Step
 
 
 @dataclass(frozen=True)
@@ -53,6 +53,13 @@ class OwnStatus:
         self.beside = Beside()
         self.complaint = ""
         """Why the metadata can't be followed; empty where they are."""
+        self._step: PlannedStep | None = None
+
+    def planned(self, step: Step) -> None:
+        """Notes the step of this round, before it is taken."""
+        name = type(step).__name__
+        if self._step is None or self._step.name != name:
+            self._step = PlannedStep(name, datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
 
     def of(
         self, machine: Machine, situation: phase.Situation, look: Observation, reason: str
@@ -91,6 +98,7 @@ class OwnStatus:
             versions=versions(seen, own.version if own else "", data),
             deprecated=seen.deprecated,
             addons=self.beside.addons(),
+            step=self._step,
         )
 
     def failed(self, machine: Machine, reason: str) -> ReplicaStatus:

@@ -84,11 +84,12 @@ class Reporter:
 
 
 def _lasting(status: ReplicaStatus) -> ReplicaStatus:
-    """Returns the status without the numbers that always change."""
+    """Returns the status without the numbers that always change, and without the step, which nobody waits for."""
     etcd, database, events = status.etcd, status.database, status.events
     return replace(
         status,
         etcd=etcd and replace(etcd, revision=0),
         database=database and replace(database, size_bytes=0, in_use_bytes=0),
         events=events and replace(events, size_bytes=0),
+        step=None,
     )

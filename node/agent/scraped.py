@@ -10,6 +10,7 @@ from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Protocol
 
+from node.agent.jobs import jobs
 from node.agent.series import Look, text
 from node.contract import ports
 from node.contract.metadata import Machine
@@ -45,20 +46,13 @@ def serve_while(agent: Seen, wanted: Callable[[], bool]) -> None:
             server.handle_request()
 
 
-def targets(machine: Machine, scheme: str) -> list[dict[str, Any]]:
+def targets(machine: Machine, kind: str) -> list[dict[str, Any]]:
     """Returns this machine's processes in the format of https://prometheus.io/docs/prometheus/latest/http_sd/. Each
     `instance` is named after the master, because on loopback all masters have the same addresses.
     """
-    own = {"etcd": ports.ETCD_METRICS, "ha-masters": ports.AGENT}
-    if machine.config.separate_events:
-        own["etcd-events"] = ports.EVENTS_METRICS
-    found = {
-        "http": {job: f"{machine.loopback}:{port}" for job, port in own.items()},
-        "https": {"kube-apiserver": f"{machine.address}:{machine.config.api_port}"},
-    }
     return [
         {"targets": [address], "labels": {"job": job, "instance": machine.replica}}
-        for job, address in found[scheme].items()
+        for job, address in jobs(machine, kind).items()
     ]
 
 
@@ -70,9 +64,9 @@ def _handler(agent: Seen) -> type[BaseHTTPRequestHandler]:
             look, kind, said = agent.look, "application/json", ""
             if self.path == METRICS and look:
                 kind, said = "text/plain; version=0.0.4; charset=utf-8", text(look)
-            for scheme, path in TARGETS.items():
+            for which, path in TARGETS.items():
                 if self.path == path:
-                    said = json.dumps(targets(agent.machine, scheme))
+                    said = json.dumps(targets(agent.machine, which))
             self.send_response(200 if said else 404)
             self.send_header("Content-Type", kind)
             self.end_headers()

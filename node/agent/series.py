@@ -18,16 +18,14 @@ Sample = tuple[str, dict[str, str], float]
 
 @dataclass(frozen=True)
 class Look:
-    """The result of the agent's last round. `expected` is how many masters are on the list. `step` is the planner's,
-    unchanged since `since`. Times are in seconds since 1970.
+    """The result of the agent's last round. `expected` is how many masters are on the list. `at` is in seconds since
+    1970.
     """
 
     status: ReplicaStatus
     at: float
     expected: int
     backup_interval_seconds: int
-    step: str
-    since: float
 
 
 def text(look: Look) -> str:
@@ -53,8 +51,8 @@ def _of_the_master(look: Look, me: dict[str, str]) -> Iterator[Sample]:
     status = look.status
     yield "look_timestamp_seconds", me, look.at
     yield "master_serving", me, status.phase == "serving" and status.apiserver_ready
-    if look.step:
-        yield "step_since_timestamp_seconds", me | {"step": look.step}, look.since
+    if status.step:
+        yield "step_since_timestamp_seconds", me | {"step": status.step.name}, _seconds(status.step.since)
     if status.certificates:
         yield "certificate_expiry_timestamp_seconds", me, _seconds(status.certificates.expires)
     if database := status.database:

@@ -18,7 +18,7 @@ secret_files.py      a replica's keys and certificates, by file name
 pools.py             pools of workers
 base_addons.py       what tells the base add-ons from all else
 cloud_controller.py  what Google's cloud controller manager runs with
-scraping.py          what a Prometheus on a master asks the agent for
+scraping.py          what a Prometheus asks the agent for
 worker_identity.py   who a worker is, to Google and to Kubernetes
 ports.py             ports on every master
 timings.py           seconds that both sides count on

@@ -21,6 +21,13 @@ EVENTS_METRICS: Final = 2386
 PRE_STOP: Final = 2387
 """On loopback alone: the agent, which the kubelet asks before it ends etcd."""
 
+RELAY: Final = 2388
+"""The agent, which passes on metrics from loopback, if the operator asks for that. No firewall rule opens it."""
+
+CONTROLLER_MANAGER: Final = 10257
+SCHEDULER: Final = 10259
+"""On loopback alone: their own defaults."""
+
 CLOUD_CONTROLLER: Final = 10258
 """Of Google's cloud controller manager: k8s.io/cloud-provider, `CloudControllerManagerPort`."""
 

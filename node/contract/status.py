@@ -17,12 +17,13 @@
      "versions": {"kubelet": "1.36.3", "apiserver": "1.36.3", "etcd": "3.6.8", "etcdData": "3.6"},
      "deprecated": [{"resource": "flowschemas", "api": "flowcontrol.apiserver.k8s.io/v1beta3",
                      "removed": "1.32", "objects": 2}],
+     "step": {"name": "Nothing", "since": "2026-01-02T03:04:05Z"},
      "addons": ["Deployment coredns: for people"]}
 
 `etcd`, `database`, `certificates` and `backup` are null where the machine knows nothing of them; a generation is empty
-while its object wasn't read. Missing where there is nothing to say of them are `versions`, `deprecated`, `addons` (those of
-the base add-ons that are refused), `pools` (described in `pool_status`), `events` (in `events_status`), and `authorities`
-while all generations are the first. These say by which the machine's processes live:
+while its object wasn't read. Missing where there is nothing to say of them are `step`, `versions`, `deprecated`, `addons`
+(those of the base add-ons that are refused), `pools` (described in `pool_status`), `events` (in `events_status`), and
+`authorities` while all generations are the first. These say by which the machine's processes live:
 
     {"views": [{"name": "etcdPeers", "trusted": [1, 2], "issued": [1], "since": ""}]}
 
@@ -58,6 +59,7 @@ from node.contract.status_parts import (
     EtcdView,
     MemberView,
     Observed,
+    PlannedStep,
     Role,
 )
 from node.contract.version_status import DeprecatedApi, Versions
@@ -77,6 +79,7 @@ __all__ = [
     "MemberView",
     "Observed",
     "Phase",
+    "PlannedStep",
     "PoolsView",
     "ReplicaStatus",
     "Role",
@@ -123,6 +126,9 @@ class ReplicaStatus:
     authorities: AuthoritiesView | None = None
     """Only if any generation of an authority isn't the first, and once all processes run with that."""
 
+    step: PlannedStep | None = None
+    """Only after a round that had a plan."""
+
     def __post_init__(self) -> None:
         check_name("ReplicaStatus.cluster", self.cluster)
         check_name("ReplicaStatus.replica", self.replica)
@@ -159,6 +165,7 @@ class ReplicaStatus:
                 **({"versions": self.versions.to_fields()} if self.versions else {}),
                 **({"deprecated": [each.to_fields() for each in self.deprecated]} if self.deprecated else {}),
                 **({"addons": list(self.addons)} if self.addons else {}),
+                **({"step": self.step.to_fields()} if self.step else {}),
             },
         )
 
@@ -194,6 +201,7 @@ class ReplicaStatus:
             versions=said.part("versions", Versions.read),
             deprecated=tuple(DeprecatedApi.read(each) for each in said.objects("deprecated")),
             addons=said.texts("addons"),
+            step=said.part("step", PlannedStep.read),
         )
 
 

@@ -1,4 +1,4 @@
-"""The parts of a `ReplicaStatus` about etcd: the disk, members, desired objects, the database, the newest snapshot.
+"""The parts of a `ReplicaStatus` about etcd: the disk, members, desired objects, database, newest snapshot and step.
 
 Their constructors are strict, so a machine can't write an invalid part. `read` is lenient (`fields.Reported`): a missing or
 malformed value becomes the default, and no default means that anything is healthy.
@@ -227,3 +227,25 @@ class Backup:
             said.text("unchangedAt"),
             said.numbers("encryptionKeys"),
         )
+
+
+@dataclass(frozen=True)
+class PlannedStep:
+    """The planner's step, by the name of its class, and since when it has had that name (RFC 3339, UTC). It is only for
+    metrics: no gate reads it, and it may be one beat old.
+    """
+
+    name: str
+    since: str
+
+    def __post_init__(self) -> None:
+        if not self.name.isidentifier():
+            raise FormatError(f"ReplicaStatus.step.name is {self.name!r}; expected one word, such as Nothing")
+        check_time("ReplicaStatus.step.since", self.since)
+
+    def to_fields(self) -> dict[str, Any]:
+        return {"name": self.name, "since": self.since}
+
+    @classmethod
+    def read(cls, said: Reported) -> Self:
+        return cls(said.text("name"), said.text("since"))

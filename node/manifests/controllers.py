@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from node.contract import ports
 from node.contract.authorities import CLUSTER, FRONT_PROXY, KUBELET_SERVING, SERVICE_ACCOUNTS, Authorities
 from node.contract.metadata import Machine
 from node.contract.secret_files import SERVING_CA, SERVING_CA_KEY, SERVING_SIGNER
@@ -12,10 +13,6 @@ from node.manifests.pod import Mount, Pod, Probe, flags, static_pod
 
 CONTROLLER_MANAGER: Final = "kube-controller-manager"
 SCHEDULER: Final = "kube-scheduler"
-
-_CONTROLLER_MANAGER_PORT = 10257
-_SCHEDULER_PORT = 10259
-
 
 NO_ROUTES_SINCE: Final = (1, 37)
 """From this minor on, the controller manager doesn't know node-route-controller, and refuses to start if it is named
@@ -60,12 +57,12 @@ def controller_manager_pod(machine: Machine, *, signs_kubelets: bool = False) ->
             "profiling": False,
             "requestheader-client-ca-file": secret("front-proxy-ca.crt"),
             "root-ca-file": secret("ca.crt"),
-            "secure-port": _CONTROLLER_MANAGER_PORT,
+            "secure-port": ports.CONTROLLER_MANAGER,
             "service-account-private-key-file": secret("service-account.key"),
             "service-cluster-ip-range": machine.config.service_range,
             "use-service-account-credentials": True,
         },
-        _CONTROLLER_MANAGER_PORT,
+        ports.CONTROLLER_MANAGER,
         "/healthz",
         "200m",
         machine.authorities.only(CLUSTER, FRONT_PROXY, SERVICE_ACCOUNTS, KUBELET_SERVING),
@@ -91,9 +88,9 @@ def scheduler_pod(machine: Machine) -> Pod:
             "kubeconfig": kubeconfig,
             "leader-elect": True,
             "profiling": False,
-            "secure-port": _SCHEDULER_PORT,
+            "secure-port": ports.SCHEDULER,
         },
-        _SCHEDULER_PORT,
+        ports.SCHEDULER,
         "/livez",
         "100m",
         machine.authorities.only(CLUSTER),

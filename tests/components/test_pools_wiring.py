@@ -312,6 +312,7 @@ def test_the_authority_of_workers_kubelets_in_its_stages(
     assert run["pool-web-template"].inputs["metadata"].get("authorities") == told
     files, stem = json.loads(_secret(run)), "pki-kubelet-serving-ca"
     assert files["kubelet-serving-ca.crt"].count(f"certificate {stem}") == len(generations)
+    assert run.outputs["kubeletAuthorities"] == files["ca.crt"] + files["kubelet-serving-ca.crt"]
     assert files["kubelet-serving-ca.key"] == f"key of {stem}{signer.get('key', '')}-key"
     signs = files.get("kubelet-serving-signer-ca.crt")
     assert signs == (f"certificate {stem}{signer['signer']}-cert" if "signer" in signer else None)

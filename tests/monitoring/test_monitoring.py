@@ -14,7 +14,6 @@ import yaml
 
 from tests.admin.metrics.test_series import everything
 from tests.monitoring.promtool import said
-from tests.node.agent.test_series import OF_AGENTS
 
 FOLDER = Path(__file__).parents[2] / "docs/monitoring"
 RULES = yaml.safe_load((FOLDER / "alerts.yaml").read_text())["groups"][0]["rules"]
@@ -161,7 +160,7 @@ def test_what_alerts_and_dashboards_ask_for_is_told_and_what_is_told_is_in_the_g
     texts = [path.read_text() for path in (FOLDER / "alerts.yaml", *FOLDER.glob("dashboards/*.json"))]
     told = everything()
     assert {name for text in texts for name in re.findall(r"ha_masters_\w+", text)} <= told
-    assert told | {OF_AGENTS} == set(re.findall(r"`(ha_masters_\w+)`", GUIDE.read_text()))
+    assert told == set(re.findall(r"`(ha_masters_\w+)`", GUIDE.read_text()))
 
 
 def _queries(document: Any) -> Iterator[str]:

@@ -8,6 +8,7 @@ hung_calls.py          ends calls that keep a new etcd from starting
 readiness.py           asks the API server, and waits for none that starts
 local_apiserver.py     the local apiserver, and which manifests the running processes come from
 apiserver_client.py    its REST API
+metrics_readers.py     whose token may read this master's metrics
 kubernetes_service.py  its one endpoint, put back
 versions_seen.py       what runs here, and which APIs in use a later minor doesn't serve
 trust.py               by which generations of the authorities it lives

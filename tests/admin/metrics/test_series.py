@@ -15,7 +15,7 @@ from admin.metrics.series import series
 from components.present.facts import Master, Present, Unseen
 from components.present.findings import tell
 from components.present.waits import Wait
-from node.contract.status import Backup, Certificates, Database, EventsView, PoolsView, ZoneView
+from node.contract.status import Backup, Certificates, Database, EventsView, PlannedStep, PoolsView, ZoneView
 from tests.components.present.masters import NOW, master, three
 
 WANTED = frozenset({"m1-b", "m2-c", "m3-d"})
@@ -30,6 +30,7 @@ LEADER = master(
     database=Database(80, 60, 100, ("NOSPACE",)),
     certificates=Certificates("kubelet", "2027-11-25T00:00:00Z"),
     events=EventsView(True, ("m1-b",), 70),
+    step=PlannedStep("Nothing", "1970-01-01T00:15:00Z"),
 )
 OFF = Master("m2-c", "TERMINATED")
 WAITS = (Wait("ready", "m1-b", 48.2, 60), Wait("api", "", 12, 30))
@@ -75,6 +76,7 @@ def everything() -> set[str]:
         pytest.param(three(m1=LEADER), "backup_interval_seconds", 1800, id="interval"),
         pytest.param(three(m1=LEADER), "pool_stuck web europe-west1-b", 1, id="a pool that is stuck"),
         pytest.param(three(m1=LEADER), "pool_workers_ready web europe-west1-b", 2, id="workers"),
+        pytest.param(three(m1=LEADER), "step_since_timestamp_seconds m1-b Nothing", 900, id="its step"),
         pytest.param(three(), "gate_wait_seconds ready m1-b", 48.2, id="the gate of a master"),
         pytest.param(three(), "gate_wait_seconds api ", 12, id="the gate of the API's address"),
         pytest.param(three(m1=LEADER, m2=OFF), "master_serving m2-c", 0, id="one is off"),

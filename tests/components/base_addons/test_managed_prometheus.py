@@ -24,7 +24,8 @@ def test_prometheus_reads_it(tmp_path: Path) -> None:
 
 def test_only_who_asks_for_it_is_shown_the_token() -> None:
     assert [each["job_name"] for each in CONFIGURATION["scrape_configs"] if "authorization" in each] == [
-        "https"
+        "https",
+        "self-signed",
     ]
 
 

@@ -15,6 +15,7 @@ from lab.simulator.server import Simulator
 from node.agent import command
 from node.agent.kubernetes.local_apiserver import LocalHost
 from node.agent.loop import Agent
+from node.agent.relay import Relay
 from node.bootstrap import every_machine
 from node.contract import bucket_layout
 from node.contract.metadata import Machine
@@ -172,6 +173,15 @@ def test_a_former_release_that_a_boot_started_ends_for_the_one_in_place(
     agent.join(timeout=15)
     assert not agent.is_alive()
     assert cloud.bucket.read("status/m1-b.json") is None
+
+
+def test_it_looks_whether_metrics_are_to_be_relayed(
+    root: Path, cloud: Cloud, monkeypatch: pytest.MonkeyPatch, told: command.Told
+) -> None:
+    looked = threading.Event()
+    monkeypatch.setattr(Relay, "look", lambda _: looked.set())
+    threading.Thread(target=command.run, args=(root, told), daemon=True).start()
+    assert looked.wait(60), "waited 60 s until the relay looks for its role"
 
 
 def test_it_ends_when_it_is_told(root: Path, cloud: Cloud, told: command.Told) -> None:

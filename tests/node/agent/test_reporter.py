@@ -8,7 +8,7 @@ from typing import Any, cast
 import pytest
 
 from node.agent.reporter import Reporter
-from node.contract.status import Database, EtcdView, EventsView, ReplicaStatus
+from node.contract.status import Database, EtcdView, EventsView, PlannedStep, ReplicaStatus
 
 ETCD = EtcdView("1f", "2a", "m1-b", 100, ())
 DATABASE = Database(20 << 20, 10 << 20, 4 << 30)
@@ -39,6 +39,7 @@ class Written(list[bytes]):
         pytest.param(replace(TOLD, etcd=replace(ETCD, leader="m2-c")), 2, id="another-leader"),
         pytest.param(replace(TOLD, database=replace(DATABASE, alarms=("NOSPACE",))), 2, id="an-alarm"),
         pytest.param(replace(TOLD, reason="17 entries behind"), 1, id="another-reason-in-the-same-second"),
+        pytest.param(replace(TOLD, step=PlannedStep("Wait", "2026-01-02T03:04:05Z")), 1, id="another-step"),
         pytest.param(replace(TOLD, phase="leaving"), 2, id="it-leaves"),
     ],
 )

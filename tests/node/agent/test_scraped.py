@@ -11,6 +11,7 @@ import pytest
 from node.agent import scraped
 from node.agent.series import Look
 from node.contract import ports
+from node.contract.cloud_controller import CloudController
 from node.contract.metadata import Machine
 from node.contract.scraping import METRICS, TARGETS
 from node.contract.status import ReplicaStatus
@@ -19,7 +20,7 @@ from tests.node.manifests.machines import MACHINE
 from tests.waiting import until
 
 HERE = replace(MACHINE, loopback="127.0.0.11")
-LOOK = Look(ReplicaStatus("dev", "m1-b", "4711", "", "starting"), 1000.0, 3, 1800, "Wait", 900.0)
+LOOK = Look(ReplicaStatus("dev", "m1-b", "4711", "", "starting"), 1000.0, 3, 1800)
 
 
 @dataclass
@@ -28,9 +29,9 @@ class Seen:
     look: Look | None = None
 
 
-def jobs(machine: Machine, scheme: str) -> dict[str, str]:
+def jobs(machine: Machine, kind: str) -> dict[str, str]:
     """The address of each; all are instances by the master's name."""
-    found = scraped.targets(machine, scheme)
+    found = scraped.targets(machine, kind)
     assert {each["labels"]["instance"] for each in found} == {machine.replica}
     return {each["labels"]["job"]: each["targets"][0] for each in found}
 
@@ -38,7 +39,11 @@ def jobs(machine: Machine, scheme: str) -> dict[str, str]:
 def test_it_finds_each_process_where_that_answers() -> None:
     own = {"etcd": "127.0.0.11:2381", "ha-masters": "127.0.0.11:2382"}
     assert jobs(HERE, "http") == own
-    assert jobs(HERE, "https") == {"kube-apiserver": "10.0.0.2:443"}
+    assert jobs(HERE, "https") == {"kube-apiserver": "10.0.0.2:443", "kubelet": "10.0.0.2:10250"}
+    controllers = {"kube-controller-manager": "127.0.0.11:10257", "kube-scheduler": "127.0.0.11:10259"}
+    assert jobs(HERE, "self-signed") == controllers
+    cloud = replace(HERE, cloud_controller=CloudController("image", "p", "dev", "dev-masters", "dev-worker"))
+    assert jobs(cloud, "self-signed") == {**controllers, "cloud-controller-manager": "127.0.0.11:10258"}
     events = replace(HERE, config=replace(HERE.config, separate_events=True))
     assert jobs(events, "http") == {**own, "etcd-events": "127.0.0.11:2386"}
 

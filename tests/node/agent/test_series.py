@@ -22,13 +22,11 @@ LEADS = replace(LEADER.status, etcd=EtcdView("1f", "1", "m1-b", 12, VOTERS))
 FOLLOWS = replace(LEADS, etcd=EtcdView("1f", "1", "m2-c", 12, VOTERS))
 STARTS = ReplicaStatus("dev", "m1-b", "4711", "", "starting")
 ALERTS = Path(__file__).parents[3] / "docs/monitoring/alerts.yaml"
-OF_AGENTS = "ha_masters_step_since_timestamp_seconds"
-"""The one that `python -m admin metrics` doesn't have."""
 
 
-def samples(status: ReplicaStatus, step: str = "Nothing") -> dict[str, float]:
+def samples(status: ReplicaStatus) -> dict[str, float]:
     """By name and labels' values: `master_serving m1-b`."""
-    told = text(Look(status, at=1000.0, expected=3, backup_interval_seconds=1800, step=step, since=900.0))
+    told = text(Look(status, at=1000.0, expected=3, backup_interval_seconds=1800))
     return {
         " ".join([sample.name.removeprefix("ha_masters_"), *sample.labels.values()]): sample.value
         for family in text_string_to_metric_families(told)
@@ -72,12 +70,12 @@ def test_it_has_no_word_on(status: ReplicaStatus, absent: str) -> None:
 
 
 def test_before_the_first_plan_there_is_no_step() -> None:
-    assert not [name for name in samples(STARTS, step="") if name.startswith("step")]
+    assert not [name for name in samples(STARTS) if name.startswith("step")]
 
 
 def test_alerts_take_them_in_the_place_of_those_of_admin_metrics() -> None:
     names = {f"ha_masters_{name.partition(' ')[0]}" for name in samples(LEADS)}
-    assert names - everything() == {OF_AGENTS}
+    assert names <= everything()
     assert set(re.findall(r"ha_masters_\w+", ALERTS.read_text())) - names == {
         "ha_masters_verdict",
         "ha_masters_master_balanced",

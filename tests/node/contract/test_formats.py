@@ -23,6 +23,7 @@ from node.contract.status import (
     EventsView,
     MemberView,
     Observed,
+    PlannedStep,
     ReplicaStatus,
 )
 
@@ -59,6 +60,9 @@ DOCUMENTED = {
         pytest.param(BootstrapMarker("dev", "m1-b", "4711", "1f"), id="formed"),
         pytest.param(STATUS, id="status"),
         pytest.param(replace(STATUS, events=EventsView(True, ("m1-b",), 7, "")), id="status-with-events"),
+        pytest.param(
+            replace(STATUS, step=PlannedStep("Wait", "2026-01-02T03:04:05Z")), id="status-with-step"
+        ),
         pytest.param(EventsEtcd("dev", 17, (EventsMember("m1-b", "10.0.0.2", "2a"),)), id="events"),
         pytest.param(ReplicaStatus("dev", "m1-b", "4711", "x", "starting"), id="status-without-etcd"),
     ],
@@ -190,6 +194,8 @@ assert isinstance(ETCD, dict)
             id="data-that-contradicts-itself",
         ),
         pytest.param({"certificates": {"first": "etcd-peer", "expires": "soon"}}, {"certificates": None}, id="time"),
+        pytest.param({"step": {"name": "Wait", "since": "long"}}, {"step": None}, id="step-without-time"),
+        pytest.param({"step": {"since": "2026-01-02T03:04:05Z"}}, {"step": None}, id="step-without-name"),
         pytest.param({"database": {"sizeBytes": 7}}, {"database": Database(7, 0, 0)}, id="part-of-a-part"),
     ],
 )  # fmt: skip

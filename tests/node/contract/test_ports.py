@@ -17,4 +17,4 @@ def test_the_policies_watch_the_ports_of_clients_and_peers() -> None:
 
 
 def test_the_api_takes_none_of_the_ports() -> None:
-    assert TAKEN.keys() >= {ports.ETCD_CLIENT, ports.ETCD_PEER, ports.ETCD_METRICS}
+    assert TAKEN.keys() >= {ports.ETCD_CLIENT, ports.ETCD_PEER, ports.ETCD_METRICS, ports.RELAY}

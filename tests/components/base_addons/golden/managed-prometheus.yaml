@@ -17,6 +17,12 @@ rules:
   - /metrics
   verbs:
   - get
+- apiGroups:
+  - ''
+  resources:
+  - nodes/metrics
+  verbs:
+  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -44,17 +50,24 @@ metadata:
 data:
   prometheus.json: "{\n  \"global\": {\n    \"scrape_interval\": \"60s\",\n    \"external_labels\": {\n      \"\
     project_id\": \"my-project\",\n      \"location\": \"europe-west1\",\n      \"cluster\": \"dev\"\n    }\n  },\n\
-    \  \"scrape_configs\": [\n    {\n      \"job_name\": \"http\",\n      \"scheme\": \"http\",\n      \"http_sd_configs\"\
-    : [\n        {\n          \"url\": \"http://127.0.0.1:2382/targets/http\"\n        }\n      ],\n      \"metric_relabel_configs\"\
+    \  \"scrape_configs\": [\n    {\n      \"job_name\": \"http\",\n      \"http_sd_configs\": [\n        {\n  \
+    \        \"url\": \"http://127.0.0.1:2382/targets/http\"\n        }\n      ],\n      \"metric_relabel_configs\"\
     : [\n        {\n          \"source_labels\": [\n            \"__name__\"\n          ],\n          \"regex\"\
-    : \"ha_masters_.+|process_(cpu_seconds_total|resident_memory_bytes|start_time_seconds)|apiserver_(current_inflight_requests|request_total|requested_deprecated_apis)|(apiserver|etcd)_request_duration_seconds_(bucket|count|sum)|etcd_server_(has_leader|leader_changes_seen_total|proposals_failed_total|quota_backend_bytes)|etcd_mvcc_db_total_size_in(_use_in)?_bytes|etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)|etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)\"\
-    ,\n          \"action\": \"keep\"\n        }\n      ]\n    },\n    {\n      \"job_name\": \"https\",\n     \
-    \ \"scheme\": \"https\",\n      \"http_sd_configs\": [\n        {\n          \"url\": \"http://127.0.0.1:2382/targets/https\"\
+    : \"ha_masters_.+|process_(cpu_seconds_total|resident_memory_bytes|start_time_seconds)|apiserver_(current_inflight_requests|request_total|requested_deprecated_apis)|(apiserver|etcd)_request_duration_seconds_(bucket|count|sum)|etcd_server_(has_leader|leader_changes_seen_total|proposals_failed_total|quota_backend_bytes)|etcd_mvcc_db_total_size_in(_use_in)?_bytes|etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)|etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)|leader_election_master_status|workqueue_depth|scheduler_(pending_pods|schedule_attempts_total)|kubelet_(running_containers|running_pods|runtime_operations_errors_total)|kubelet_pleg_relist_duration_seconds_(count|sum)\"\
+    ,\n          \"action\": \"keep\"\n        }\n      ],\n      \"scheme\": \"http\"\n    },\n    {\n      \"\
+    job_name\": \"https\",\n      \"http_sd_configs\": [\n        {\n          \"url\": \"http://127.0.0.1:2382/targets/https\"\
     \n        }\n      ],\n      \"metric_relabel_configs\": [\n        {\n          \"source_labels\": [\n    \
-    \        \"__name__\"\n          ],\n          \"regex\": \"ha_masters_.+|process_(cpu_seconds_total|resident_memory_bytes|start_time_seconds)|apiserver_(current_inflight_requests|request_total|requested_deprecated_apis)|(apiserver|etcd)_request_duration_seconds_(bucket|count|sum)|etcd_server_(has_leader|leader_changes_seen_total|proposals_failed_total|quota_backend_bytes)|etcd_mvcc_db_total_size_in(_use_in)?_bytes|etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)|etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)\"\
-    ,\n          \"action\": \"keep\"\n        }\n      ],\n      \"tls_config\": {\n        \"ca_file\": \"/var/run/secrets/kubernetes.io/serviceaccount/ca.crt\"\
-    \n      },\n      \"authorization\": {\n        \"credentials_file\": \"/var/run/secrets/kubernetes.io/serviceaccount/token\"\
-    \n      }\n    }\n  ]\n}\n"
+    \        \"__name__\"\n          ],\n          \"regex\": \"ha_masters_.+|process_(cpu_seconds_total|resident_memory_bytes|start_time_seconds)|apiserver_(current_inflight_requests|request_total|requested_deprecated_apis)|(apiserver|etcd)_request_duration_seconds_(bucket|count|sum)|etcd_server_(has_leader|leader_changes_seen_total|proposals_failed_total|quota_backend_bytes)|etcd_mvcc_db_total_size_in(_use_in)?_bytes|etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)|etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)|leader_election_master_status|workqueue_depth|scheduler_(pending_pods|schedule_attempts_total)|kubelet_(running_containers|running_pods|runtime_operations_errors_total)|kubelet_pleg_relist_duration_seconds_(count|sum)\"\
+    ,\n          \"action\": \"keep\"\n        }\n      ],\n      \"scheme\": \"https\",\n      \"authorization\"\
+    : {\n        \"credentials_file\": \"/var/run/secrets/kubernetes.io/serviceaccount/token\"\n      },\n     \
+    \ \"tls_config\": {\n        \"ca_file\": \"/var/run/secrets/kubernetes.io/serviceaccount/ca.crt\"\n      }\n\
+    \    },\n    {\n      \"job_name\": \"self-signed\",\n      \"http_sd_configs\": [\n        {\n          \"\
+    url\": \"http://127.0.0.1:2382/targets/self-signed\"\n        }\n      ],\n      \"metric_relabel_configs\"\
+    : [\n        {\n          \"source_labels\": [\n            \"__name__\"\n          ],\n          \"regex\"\
+    : \"ha_masters_.+|process_(cpu_seconds_total|resident_memory_bytes|start_time_seconds)|apiserver_(current_inflight_requests|request_total|requested_deprecated_apis)|(apiserver|etcd)_request_duration_seconds_(bucket|count|sum)|etcd_server_(has_leader|leader_changes_seen_total|proposals_failed_total|quota_backend_bytes)|etcd_mvcc_db_total_size_in(_use_in)?_bytes|etcd_disk_(backend_commit|wal_fsync)_duration_seconds_(bucket|count|sum)|etcd_network_peer_round_trip_time_seconds_(bucket|count|sum)|leader_election_master_status|workqueue_depth|scheduler_(pending_pods|schedule_attempts_total)|kubelet_(running_containers|running_pods|runtime_operations_errors_total)|kubelet_pleg_relist_duration_seconds_(count|sum)\"\
+    ,\n          \"action\": \"keep\"\n        }\n      ],\n      \"scheme\": \"https\",\n      \"authorization\"\
+    : {\n        \"credentials_file\": \"/var/run/secrets/kubernetes.io/serviceaccount/token\"\n      },\n     \
+    \ \"tls_config\": {\n        \"insecure_skip_verify\": true\n      }\n    }\n  ]\n}\n"
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -76,7 +89,7 @@ spec:
     metadata:
       labels: *id001
       annotations:
-        ha-masters.dev/configuration: 789a6ebadedd4c80
+        ha-masters.dev/configuration: df3736a9f402f294
     spec:
       serviceAccountName: managed-prometheus
       hostNetwork: true

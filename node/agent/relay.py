@@ -1,0 +1,143 @@
+"""Passes the metrics of etcd and the controllers, which listen on loopback only, to a Prometheus on another machine:
+`node.contract.scraping`.
+
+The port is closed unless the operator has created the readers' role, and no firewall rule of the stack opens it. Of a
+request, only the token is passed on: its path selects one of a few fixed URLs.
+"""
+
+from __future__ import annotations
+
+import re
+import ssl
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from socketserver import ThreadingTCPServer
+from typing import Any
+
+from node.agent.jobs import AGENT, jobs
+from node.agent.kubernetes.apiserver_client import ApiserverClient
+from node.agent.kubernetes.metrics_readers import Readers, review
+from node.contract import ports
+from node.contract.metadata import Machine
+from node.contract.scraping import HTTP, METRICS, READER, SELF_SIGNED
+from node.host import paths
+from node.host.files import under
+from node.host.web import Reply, WebError, request
+
+PATIENCE_SECONDS = 5.0
+MOST_CONNECTIONS = 16
+"""More are closed at once, so that nobody can use up the agent's threads or memory."""
+
+_ROLE = f"/apis/rbac.authorization.k8s.io/v1/clusterroles/{READER}"
+_BEARER = re.compile(r"Bearer ([!-~]+)")
+
+
+def relayed(machine: Machine) -> dict[str, str]:
+    """Returns the URL behind each path. The agent's own series aren't among them: `python -m admin metrics` has those."""
+    return {
+        f"{METRICS}/{job}": f"{scheme}://{address}{METRICS}"
+        for kind, scheme in ((HTTP, "http"), (SELF_SIGNED, "https"))
+        for job, address in jobs(machine, kind).items()
+        if job != AGENT
+    }
+
+
+class Relay:
+    def __init__(self, machine: Callable[[], Machine], root: Path) -> None:
+        self._machine, self._root = machine, root
+        self._readers = Readers()
+        self._server: _Server | None = None
+
+    def look(self) -> str:
+        """Opens or closes the port, and returns its state for the journal. It stays as it is while the API is down."""
+        machine = self._machine()
+        try:
+            wanted = ApiserverClient(machine, self._root).get(_ROLE) is not None
+        except (WebError, OSError):
+            wanted = self._server is not None
+        if self._server and not wanted:
+            self._server.shutdown()
+            self._server.server_close()
+            self._server = None
+        if wanted and not self._server:
+            try:
+                self._server = _Server(machine.address, self._root, self.answer)
+            except OSError as error:
+                return f"metrics can't be served at port {ports.RELAY}: {error}"
+            threading.Thread(target=self._server.serve_forever, name="relayed", daemon=True).start()
+        return f"serves metrics at port {ports.RELAY}: there is a ClusterRole {READER}" if wanted else ""
+
+    def answer(self, path: str, authorization: str) -> Reply:
+        machine, bearer = self._machine(), _BEARER.fullmatch(authorization)
+        if not bearer:
+            return _refusal(HTTPStatus.UNAUTHORIZED)
+        verdict = self._readers.verdict(bearer[1], review(machine, self._root, bearer[1]), time.monotonic())
+        if verdict != HTTPStatus.OK:
+            return _refusal(verdict)
+        url = relayed(machine).get(path)
+        if not url:
+            return _refusal(HTTPStatus.NOT_FOUND)
+        # The controllers check the token themselves. No authority has signed their certificates.
+        headers = {"Authorization": authorization} if url.startswith("https:") else {}
+        unverified = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        unverified.check_hostname, unverified.verify_mode = False, ssl.CERT_NONE
+        try:
+            return request("GET", url, headers=headers, timeout=PATIENCE_SECONDS, context=unverified)
+        except WebError:
+            return _refusal(HTTPStatus.BAD_GATEWAY)
+
+
+def _refusal(status: HTTPStatus) -> Reply:
+    return Reply(status, {}, f"{status.phrase}\n".encode())
+
+
+class _Server(ThreadingTCPServer):
+    """Shows the kubelet's certificate, which names the master's address. It reads that for each connection, so it follows
+    renewals.
+    """
+
+    allow_reuse_address = daemon_threads = True
+    request_queue_size = MOST_CONNECTIONS
+
+    def __init__(self, address: str, root: Path, answer: Callable[[str, str], Reply]) -> None:
+        super().__init__((address, ports.RELAY), _Handler)
+        self._root, self.answer = root, answer
+        self._free = threading.Semaphore(MOST_CONNECTIONS)
+
+    def verify_request(self, *_: Any, **__: Any) -> bool:
+        return self._free.acquire(blocking=False)
+
+    def finish_request(self, request: Any, client_address: Any) -> None:
+        """Runs in the connection's own thread, so a slow handshake delays no other."""
+        try:
+            with suppress(OSError):
+                context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+                context.load_cert_chain(
+                    under(self._root, paths.secret("kubelet.crt")),
+                    under(self._root, paths.secret("kubelet.key")),
+                )
+                request.settimeout(PATIENCE_SECONDS)
+                with context.wrap_socket(request, server_side=True) as secured:
+                    super().finish_request(secured, client_address)
+        finally:
+            self._free.release()
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: _Server
+
+    def do_GET(self) -> None:
+        reply = self.server.answer(self.path, self.headers.get("Authorization", ""))
+        self.send_response(reply.status)
+        self.send_header("Content-Type", reply.headers.get("content-type", "text/plain"))
+        self.send_header("Content-Length", str(len(reply.body)))
+        self.end_headers()
+        self.wfile.write(reply.body)
+
+    def log_message(self, *_: Any) -> None:
+        pass
