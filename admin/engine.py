@@ -28,10 +28,17 @@ class EngineError(Exception):
 
 
 class Engine:
-    """Commands of one stack in the current folder; None for the selected one."""
+    """Commands of one stack in the current folder; None for the selected one. With `deadline_seconds`, each command but
+    `up` fails after that time.
+    """
 
-    def __init__(self, stack: str | None) -> None:
+    def __init__(self, stack: str | None, deadline_seconds: float | None = None) -> None:
         self._stack = ["--stack", stack] if stack else []
+        self._deadline = deadline_seconds
+
+    def name(self) -> str:
+        """Returns the stack's name, with its organization and project."""
+        return self._run("stack", "--show-name", "--fully-qualify-stack-names").strip()
 
     def export(self) -> State:
         return dict(json.loads(self._run("stack", "export")))
@@ -89,7 +96,11 @@ class Engine:
     def _run(self, *arguments: str) -> str:
         command = self._words(*arguments)
         try:
-            done = subprocess.run(command, capture_output=True, text=True, check=False)
+            done = subprocess.run(
+                command, capture_output=True, text=True, check=False, timeout=self._deadline
+            )
+        except subprocess.TimeoutExpired as error:
+            raise EngineError(f"{' '.join(command)}: no answer in {error.timeout:g} s") from None
         except FileNotFoundError:
             raise EngineError(
                 f"There is no `{command[0]}` on the PATH. README.md says how to install it"

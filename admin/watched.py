@@ -1,8 +1,8 @@
-"""A stack's cluster, found once and read repeatedly, for `admin status` and `admin metrics`."""
+"""A stack's cluster and looks at it, for `admin status`, `admin metrics` and `admin heal`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from admin.check import last_state, stack_config
@@ -17,11 +17,13 @@ from components.present.waits import Wait, last_waits
 from components.resource_names import Names
 from components.standing.facts import Standing
 from components.wording import count, listed
+from node.contract.bucket_layout import MEMBERS
+from node.contract.desired import Members
 
 
 @dataclass(frozen=True, slots=True)
 class Watched:
-    """A cluster's config, state and access. They are read once."""
+    """A cluster's config, state and access, as they were when the stack was read."""
 
     config: StackConfig
     standing: Standing
@@ -29,41 +31,52 @@ class Watched:
     address: str
     pending: int = 0
     """The number of interrupted operations in the state."""
+    declared: frozenset[str] | None = None
+    """The list of masters as the last update wrote it into the bucket; None if it wasn't read."""
 
     @property
     def bucket(self) -> Bucket:
         """The cluster's own bucket."""
         return Bucket(self.google, Names(self.config.cluster_name, self.config.project).bucket)
 
-    def look(self, *, once: bool = False) -> tuple[Present | Unseen, Told]:
-        """Returns the present state and its description. It reads the bucket, the machines and the load balancer, never the
-        API. `once`: the stack's state was read just now, so it also tells of an interrupted update.
+    @property
+    def wanted(self) -> frozenset[str]:
+        """The masters on the list. The bucket's list goes first, because an update may have run from another checkout."""
+        return self.declared or frozenset(replica.identity for replica in self.config.replicas)
+
+    def members(self) -> frozenset[str] | None:
+        """Returns the list of masters in the bucket; None if there is none. Raises OSError or FormatError."""
+        text = self.bucket.text(MEMBERS)
+        return frozenset(each.name for each in Members.parse(text).members) if text else None
+
+    def look(self) -> tuple[Present | Unseen, Told]:
+        """Returns the present state and its description. It also tells of an interrupted update, so the stack's state must
+        have been read just now.
         """
+        present = self.present()
+        return present, self.told(present, tuple(self._unfinished()))
+
+    def present(self) -> Present | Unseen:
+        """Reads the bucket, the machines and the load balancer, never the API."""
+        return look(list(self.standing.masters), self.config, self.google)
+
+    def told(self, present: Present | Unseen, unfinished: Sequence[str] = ()) -> Told:
         config = self.config
-        present = look(list(self.standing.masters), config, self.google)
-        wanted = {replica.identity for replica in config.replicas}
         interval = config.etcd.backup.interval_seconds
-        told = tell(
-            present,
-            wanted,
-            config.cluster_name,
-            interval,
-            config.kubernetes_version,
-            tuple(self._unfinished()) if once else (),
+        return tell(
+            present, self.wanted, config.cluster_name, interval, config.kubernetes_version, unfinished
         )
-        return present, told
 
     def waits(self) -> list[Wait]:
         """Returns how long each gate of the cluster, and of its present masters, waited the last time; none if the bucket
         can't be read.
         """
-        present = {"", *(replica.identity for replica in self.config.replicas)}
+        present = {"", *self.wanted}
         return [each for each in last_waits(self.bucket) if each.replica in present]
 
     def _unfinished(self) -> Iterator[str]:
         """Yields signs that the last update didn't come to its end."""
-        wanted = {each.identity for each in self.config.replicas}
-        if absent := sorted(wanted - self.standing.identities):
+        if absent := sorted(self.wanted - self.standing.identities):
             yield f"On the list without a machine: {listed(absent)}. `pulumi up` goes on."
         if self.pending:
             unended = count(self.pending, "operation")

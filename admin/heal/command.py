@@ -129,7 +129,7 @@ def look(cluster: Watched, bucket: Bucket) -> Seen:
     config, masters = cluster.config, cluster.standing.masters
     name = Names(config.cluster_name, config.project).bucket
     return Seen(
-        present=cluster.look()[0],
+        present=cluster.present(),
         cluster=ClusterReader(cluster.google).cluster(name),
         ledger=ledger.read(bucket),
         wanted=frozenset(each.identity for each in config.replicas),

@@ -18,9 +18,9 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.metrics_core import Metric
 from prometheus_client.registry import Collector
 
-from admin.engine import Engine, EngineError
+from admin.engine import EngineError
+from admin.followed import Followed, followed
 from admin.metrics.series import PREFIX, series
-from admin.watched import Watched, watched
 from components.config import ConfigErrors
 from components.google.provider_config import ProviderRefusedError
 from components.releases import ReleasesError
@@ -79,12 +79,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
     )
     given = parser.parse_args(arguments)
     try:
-        cluster = watched(Engine(given.stack))
+        stack = followed(given.stack)
     except (EngineError, ConfigErrors, ProviderRefusedError, ReleasesError) as error:
         print(error, file=sys.stderr)
         return 1
     registry = CollectorRegistry(auto_describe=False)
-    registry.register(LastLook(cluster.config.cluster_name, lambda: _series(cluster), given.every))
+    registry.register(LastLook(stack.cluster.config.cluster_name, lambda: _series(stack), given.every))
     if given.listen is None:
         sys.stdout.write(generate_latest(registry).decode())
         return 0
@@ -105,14 +105,15 @@ def _serve(registry: CollectorRegistry, host: str, port: int) -> int:
     return 0
 
 
-def _series(cluster: Watched) -> Iterable[Metric]:
-    present, told = cluster.look()
+def _series(stack: Followed) -> Iterable[Metric]:
+    present, told = stack.look()
+    cluster = stack.cluster
     config = cluster.config
     return series(
         present,
         told,
         config.cluster_name,
-        len(config.replicas),
+        len(cluster.wanted),
         config.etcd.backup.interval_seconds,
         cluster.waits(),
     )

@@ -12,6 +12,7 @@ from prometheus_client.metrics_core import Metric
 
 from admin.status.verdict import EXIT, verdict
 from components.google.moments import moment
+from components.present.backup import newest_backup
 from components.present.facts import Present, Unseen
 from components.present.findings import Told
 from components.present.tolerance import tolerance_now
@@ -138,8 +139,8 @@ def _masters(of: _Cluster, present: Present) -> Iterator[Metric]:
 
 def _backup(of: _Cluster, present: Present, interval_seconds: float) -> Iterator[Metric]:
     yield of.one("backup_interval_seconds", "Between two snapshots, as it is asked for", interval_seconds)
-    leader = present.leader
-    found = leader.backup if leader else None
+    reported = newest_backup(present)
+    found = reported.backup if reported else None
     if found and found.taken_at:
         yield of.one(
             "backup_timestamp_seconds",

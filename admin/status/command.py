@@ -17,6 +17,7 @@ import time
 from collections.abc import Sequence
 
 from admin.engine import Engine, EngineError
+from admin.followed import Followed, followed
 from admin.status.document import document
 from admin.status.lines import lines
 from admin.status.rows import pool_rows, rows
@@ -25,6 +26,8 @@ from admin.status.verdict import EXIT, verdict
 from admin.watched import Watched, watched
 from components.config import ConfigErrors
 from components.google.provider_config import ProviderRefusedError
+from components.present.facts import Present, Unseen
+from components.present.findings import Told
 from components.releases import ReleasesError
 
 WATCH_SECONDS = 5.0
@@ -51,27 +54,33 @@ def main(arguments: Sequence[str] | None = None) -> int:
     if given.watch is not None and given.watch <= 0:
         parser.error(f"argument --watch: {given.watch:g} is no time to wait. Give seconds, 1 or more")
     try:
-        cluster = watched(Engine(given.stack))
+        stack = followed(given.stack) if given.watch else None
+        cluster = stack.cluster if stack else watched(Engine(given.stack))
     except (EngineError, ConfigErrors, ProviderRefusedError, ReleasesError) as error:
         print(error, file=sys.stderr)
         return EXIT["unknown"]
     if not cluster.standing.masters:
         print("No master stands in this stack yet: `pulumi up` makes them.", file=sys.stderr)
         return EXIT["unknown"]
+    if stack:
+        return _watch(stack, given.watch, as_json=given.json)
+    return _tell(cluster, *cluster.look(), as_json=given.json, watching=False)
+
+
+def _watch(stack: Followed, seconds: float, *, as_json: bool) -> int:
+    """Looks until it is interrupted. Returns the exit status of the last look."""
     code = EXIT["unknown"]
     try:
         while True:
-            code = _tell(cluster, as_json=given.json, watching=given.watch is not None)
-            if given.watch is None:
-                return code
-            time.sleep(given.watch)
+            present, told = stack.look()
+            code = _tell(stack.cluster, present, told, as_json=as_json, watching=True)
+            time.sleep(seconds)
     except KeyboardInterrupt:
         return code
 
 
-def _tell(cluster: Watched, *, as_json: bool, watching: bool) -> int:
-    """Looks once and prints the result. Returns the exit status."""
-    present, told = cluster.look(once=not watching)
+def _tell(cluster: Watched, present: Present | Unseen, told: Told, *, as_json: bool, watching: bool) -> int:
+    """Prints a look. Returns the exit status."""
     masters = list(cluster.standing.masters)
     found = verdict(present, told)
     if as_json:
@@ -88,7 +97,7 @@ def _tell(cluster: Watched, *, as_json: bool, watching: bool) -> int:
         told.findings,
         (rows(present, masters), pool_rows(present)),
         {"address": cluster.address, **lines(present)},
-        width=shutil.get_terminal_size().columns,
+        width=shutil.get_terminal_size().columns if terminal else None,
         coloured=terminal and "NO_COLOR" not in os.environ,
     )
     print(f"{_CLEAR if terminal and watching else ''}{text}", flush=True)

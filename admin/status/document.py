@@ -9,6 +9,7 @@ from typing import Any
 from admin.status.lines import lines
 from admin.status.rows import pool_rows, rows
 from admin.status.verdict import verdict
+from components.present.backup import Reported, newest_backup
 from components.present.facts import Present, Unseen
 from components.present.findings import Told
 from components.standing.facts import KnownMaster
@@ -27,6 +28,22 @@ def document(
         "failuresToleratedByDesign": tolerance(len(standing)) if standing else 0,
         "address": address,
         **lines(present),
+        "snapshot": _snapshot(reported) if (reported := newest_backup(present)) else None,
         "masters": [asdict(row) for row in rows(present, standing)],
         "pools": [asdict(row) for row in pool_rows(present)],
+    }
+
+
+def _snapshot(reported: Reported) -> dict[str, Any]:
+    """Returns the values of the line `backup`."""
+    found = reported.backup
+    return {
+        "name": found.newest,
+        "takenAt": found.taken_at,
+        "revision": found.revision,
+        "verifiedAt": found.verified_at or None,
+        "problem": found.problem or None,
+        "saidBy": reported.master,
+        "saidSecondsAgo": round(reported.age_seconds),
+        "saidByLeader": reported.current,
     }

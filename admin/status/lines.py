@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from components.google.moments import moment
+from components.present.backup import newest_backup
 from components.present.facts import Present, Unseen
 from components.present.versions import deprecated
-from components.wording import count, duration
+from components.wording import because, count, duration
 
 
 def lines(present: Present | Unseen) -> dict[str, str]:
@@ -20,17 +21,24 @@ def lines(present: Present | Unseen) -> dict[str, str]:
 
 
 def backup(present: Present | Unseen) -> str:
-    """Returns a line on the newest snapshot, as the leader reports it; empty if there is no leader."""
-    leader = None if isinstance(present, Unseen) else present.leader
-    found = leader.backup if leader else None
-    if isinstance(present, Unseen) or found is None or not found.taken_at:
+    """Returns a line on the newest snapshot; empty if no status names one. Unless the leader reports it, the line says who
+    did, and when.
+    """
+    reported = newest_backup(present)
+    if isinstance(present, Unseen) or reported is None:
         return ""
-    age = duration((present.at - moment(found.taken_at)).total_seconds())
-    proof = "verified" if found.verified_at else "not verified yet"
+
+    def since(text: str) -> str:
+        return duration((present.at - moment(text)).total_seconds())
+
+    found = reported.backup
+    proof = f"verified {since(found.verified_at)} ago" if found.verified_at else "not verified yet"
     if found.unchanged_at > found.taken_at:
-        seen = duration((present.at - moment(found.unchanged_at)).total_seconds())
-        proof += f", nothing written since ({seen} ago)"
-    return f"{found.newest}, {age} old, revision {found.revision}, {proof}"
+        proof += f", nothing written since ({since(found.unchanged_at)} ago)"
+    line = f"{found.newest}, {since(found.taken_at)} old, revision {found.revision}, {proof}"
+    if reported.current:
+        return line
+    return f"{line}; said by {reported.master} {duration(reported.age_seconds)} ago{because(found.problem)}"
 
 
 def events(present: Present | Unseen) -> str:

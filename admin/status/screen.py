@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Mapping, Sequence
-from dataclasses import astuple, fields
 
 from admin.status.rows import PoolRow, Row
+from admin.status.table import table, wrapped
 from admin.status.verdict import Verdict
 
 _COLOURS: dict[Verdict, str] = {"well": "32", "mend": "33", "unknown": "35", "lost": "31"}
@@ -22,35 +21,22 @@ def screen(
     tables: Sequence[Sequence[Row | PoolRow]],
     facts: Mapping[str, str] | None = None,
     *,
-    width: int = 100,
+    width: int | None = None,
     coloured: bool = False,
 ) -> str:
-    """Returns the whole text. `facts` are the lines below the tables, by their names. Empty ones are left out."""
-    width = max(width, _LEAST_WIDTH)
-    first = textwrap.fill(title, width)
+    """Returns the whole text. `facts` are the lines below the tables, by their names. Empty ones are left out. Without a
+    `width`, as for a pipe, no line is broken.
+    """
+    width = None if width is None else max(width, _LEAST_WIDTH)
+    first = "\n".join(wrapped(title, width))
     lines = [f"\x1b[1;{_COLOURS[verdict]}m{first}\x1b[0m" if coloured else first]
     for finding in findings:
-        lines.append(textwrap.fill(finding, width, initial_indent="  ! ", subsequent_indent="    "))
+        lines += wrapped(finding, width, "  ! ")
     for rows in tables:
         if rows:
-            lines += ["", *table(rows)]
+            lines += ["", *table(rows, width)]
     told = [(name, value) for name, value in (facts or {}).items() if value]
     if told:
         room = max(len(name) for name, _ in told)
-        lines += ["", *(f"{name:<{room}}  {value}" for name, value in told)]
+        lines += ["", *(line for name, value in told for line in wrapped(value, width, f"{name:<{room}}  "))]
     return "\n".join(lines)
-
-
-def table(rows: Sequence[Row | PoolRow]) -> list[str]:
-    """Returns a table without its empty columns. All rows are of the same class, and there must be at least one."""
-    names = [field.name for field in fields(rows[0])]
-    columns = [
-        [name.upper().replace("_", " "), *values]
-        for name, values in zip(names, zip(*map(astuple, rows), strict=True), strict=True)
-        if any(value != "-" for value in values)
-    ]
-    widths = [max(map(len, column)) for column in columns]
-    return [
-        "  ".join(f"{word:<{width}}" for word, width in zip(line, widths, strict=True)).rstrip()
-        for line in zip(*columns, strict=True)
-    ]

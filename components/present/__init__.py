@@ -6,6 +6,7 @@ tolerance.py     how many failures etcd survives now
 findings.py      the state in sentences
 upkeep.py        what will become a problem
 versions.py      the same for versions; refuses an etcd that couldn't start
+backup.py        the newest snapshot that a master has reported
 authorities.py   refuses the next stage of a rotation before the last one is complete
 encryption.py    refuses to remove an encryption key that is in use
 members.py       stops an update before it deletes a member of etcd

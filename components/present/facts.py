@@ -70,11 +70,19 @@ class Master:
 
 @dataclass(frozen=True, slots=True)
 class Present:
-    """A cluster at one moment. `unasked` lists what couldn't be read, and why. It never counts as healthy."""
+    """A cluster at one moment. `unasked` lists what couldn't be read, and why. It never counts as healthy. `others` are the
+    reports of masters whose machines aren't in the stack's state: not yet, or no longer.
+    """
 
     at: datetime
     masters: tuple[Master, ...]
     unasked: tuple[str, ...] = ()
+    others: tuple[Report, ...] = ()
+
+    @property
+    def reports(self) -> tuple[Report, ...]:
+        """All reports in the bucket, however old."""
+        return (*(master.report for master in self.masters if master.report), *self.others)
 
     @property
     def leader(self) -> ReplicaStatus | None:

@@ -81,7 +81,9 @@ def _present(masters: Sequence[Placed], names: Names, seen: Mapping[str, Outcome
                 health=backends.get(names.of(master.identity)),
             )
         )
-    return Present(at, tuple(found), tuple(unasked))
+    known = {master.identity for master in masters}
+    others = tuple(report for name, report in reports.items() if name not in known)
+    return Present(at, tuple(found), tuple(unasked), others)
 
 
 def _reports(bucket: Bucket) -> tuple[datetime, dict[str, Report]]:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from admin.engine import Engine
+from admin.engine import Engine, EngineError
 
 
 def test_an_update_is_printed_while_it_runs_and_returned(
@@ -22,3 +22,12 @@ def test_an_update_is_printed_while_it_runs_and_returned(
     )
     assert (status, said) == (255, whole)
     assert capfd.readouterr() == ("", whole)
+
+
+def test_a_command_ends_at_its_deadline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    pulumi = tmp_path / "pulumi"
+    pulumi.write_text("#!/bin/sh\nexec sleep 60\n")
+    pulumi.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    with pytest.raises(EngineError, match=r"pulumi stack export .*: no answer in 0\.05 s"):
+        Engine("prod", 0.05).export()

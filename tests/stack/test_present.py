@@ -7,10 +7,12 @@ import re
 import signal
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
+import requests
 
 from tests.conftest import Living
 from tests.stack.harness import Stack
@@ -89,6 +91,49 @@ def test_a_watch_follows_the_cluster_and_ends_with_its_last_verdict(living: Livi
         finally:
             watch.send_signal(signal.SIGINT)
         assert watch.wait(timeout=30) == 3
+
+
+@pytest.mark.matrix
+def test_a_watch_and_metrics_follow_updates_from_another_checkout(living: Living) -> None:
+    stack = living([M1])
+    config = stack.config_file.read_text()
+    # These two find the stack by its selection, which changes below.
+    stack.run("stack", "select", stack.name)
+    environment = {key: value for key, value in stack.environment.items() if key != "PULUMI_STACK"}
+    start = partial(subprocess.Popen, cwd=stack.folder, env=environment, text=True)
+    command = [sys.executable, "-m", "admin"]
+    with (
+        start([*command, "status", "--json", "--watch", "1"], stdout=subprocess.PIPE) as watch,
+        start(
+            [*command, "metrics", "--listen", "127.0.0.1:0", "--every", "1"], stderr=subprocess.PIPE
+        ) as server,
+    ):
+        looks = map(json.loads, watch.stdout or ())
+
+        def shows(masters: int) -> bool:
+            status = next(looks)
+            return (status["verdict"], len(status["masters"])) == ("well", masters)
+
+        def exports(masters: int) -> bool:
+            return {
+                f'ha_masters_masters_expected{{cluster="dev"}} {masters}.0',
+                'ha_masters_verdict{cluster="dev",verdict="well"} 1.0',
+            } <= set(requests.get(url, timeout=60).text.splitlines())
+
+        try:
+            url = next(line.strip() for line in server.stderr or () if line.startswith("http://"))
+            assert shows(1)
+            assert re.search(r"^MASTER +ZONE .* KUBERNETES .* SAID$", admin(stack, "status")[1], re.MULTILINE)
+            stack.run("stack", "init", "other")
+            for replicas in ([M1, M2, M3], [M1]):
+                stack.up(replicas)
+                stack.config_file.write_text(config)
+                until("the watch has the new list", partial(shows, len(replicas)), 120)
+                until("the metrics have the new list", partial(exports, len(replicas)), 120)
+        finally:
+            watch.send_signal(signal.SIGINT)
+            server.send_signal(signal.SIGINT)
+        assert watch.wait(timeout=30) == 0
 
 
 def test_swapping_the_only_master_that_is_down_is_told_to_be_in_vain(living: Living) -> None:

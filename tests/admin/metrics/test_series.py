@@ -106,6 +106,15 @@ def test_what_is_not_known_has_no_sample(present: Present | Unseen, absent: str)
     assert absent not in samples(present)
 
 
+def test_the_backup_has_its_samples_without_a_leader() -> None:
+    found, led = (
+        samples(three(m1=master("m1-b", age=600, backup=TAKEN))),
+        samples(three(m1=master("m1-b", backup=TAKEN))),
+    )
+    for name in ("backup_timestamp_seconds", "backup_verified_timestamp_seconds"):
+        assert found[name] == led[name]
+
+
 def test_verdicts_exclude_each_other() -> None:
     found = samples(three(m1=LEADER))
     assert sum(value for name, value in found.items() if name.startswith("verdict ")) == 1

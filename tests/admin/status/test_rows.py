@@ -155,19 +155,62 @@ def test_a_machine_that_the_state_does_not_have_has_no_row() -> None:
 @pytest.mark.parametrize(
     ("taken", "expected"),
     [
-        pytest.param(TAKEN, "snapshots/2026.db, 30 min old, revision 7, verified", id="verified"),
+        pytest.param(TAKEN, "snapshots/2026.db, 30 min old, revision 7, verified 29 min ago", id="verified"),
         pytest.param(
             replace(TAKEN, verified_at=""), "snapshots/2026.db, 30 min old, revision 7, not verified yet", id="new"
         ),
         pytest.param(
             replace(TAKEN, unchanged_at="2026-11-25T11:56:00Z"),
-            "snapshots/2026.db, 30 min old, revision 7, verified, nothing written since (4 min ago)", id="unchanged"
+            "snapshots/2026.db, 30 min old, revision 7, verified 29 min ago, nothing written since (4 min ago)",
+            id="unchanged",
         ),
         pytest.param(None, "", id="none"),
     ],
 )  # fmt: skip
 def test_the_newest_backup_in_one_line(taken: Backup | None, expected: str) -> None:
     assert backup(one(backup=taken)) == expected
+
+
+OLDER = Backup("snapshots/older.db", "2026-11-25T10:00:00Z")
+FORMER = master("m1-b", age=600, backup=TAKEN)
+
+
+@pytest.mark.parametrize(
+    "present",
+    [
+        pytest.param(three(m1=FORMER), id="the leader is silent"),
+        pytest.param(
+            three(m1=FORMER, m2=master("m2-c", age=600), m3=master("m3-d", age=600)), id="all are silent"
+        ),
+        pytest.param(three(m1=FORMER, m2=master("m2-c", "", backup=OLDER)), id="a fresh word of an older one"),
+        pytest.param(three(m1=FORMER, m2=master("m2-c", etcd=view("m2-c", "m2-c"))), id="a new leader knows none"),
+        pytest.param(Present(NOW, (OFF,), others=three(m1=FORMER).reports), id="the state has lost its machine"),
+    ],
+)  # fmt: skip
+def test_without_the_leaders_word_the_newest_backup_of_any_status_is_told(present: Present) -> None:
+    assert backup(present) == (
+        "snapshots/2026.db, 30 min old, revision 7, verified 29 min ago; said by m1-b 10 min ago"
+    )
+    assert document(present, tell(present, WANTED, "dev", 3600), STANDING, "")["snapshot"] == {
+        "name": "snapshots/2026.db",
+        "takenAt": "2026-11-25T11:30:00Z",
+        "revision": 7,
+        "verifiedAt": "2026-11-25T11:31:00Z",
+        "problem": None,
+        "saidBy": "m1-b",
+        "saidSecondsAgo": 600,
+        "saidByLeader": False,
+    }
+
+
+def test_the_leaders_backup_goes_before_one_that_is_dated_ahead() -> None:
+    ahead = master("m2-c", backup=replace(OLDER, taken_at="2027-01-01T00:00:00Z"))
+    assert backup(three(m1=master("m1-b", **BACKED_UP), m2=ahead)) == backup(well())
+
+
+def test_without_a_leader_the_line_has_the_backups_problem() -> None:
+    present = one(age=600, backup=replace(TAKEN, problem="the last snapshot failed: 503"))
+    assert backup(present).endswith("said by m1-b 10 min ago: the last snapshot failed: 503")
 
 
 def test_deprecated_apis_are_told_of_all_masters_together() -> None:

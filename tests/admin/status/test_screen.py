@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import astuple, replace
+
 import pytest
 
 from admin.status.command import main
-from admin.status.rows import Row
-from admin.status.screen import screen, table
+from admin.status.rows import PoolRow, Row
+from admin.status.screen import screen
+from admin.status.table import table
 from admin.watched import api_address
 
 ROW = Row(
@@ -23,6 +26,62 @@ ROW = Row(
     "300 days",
     "4 s ago",
 )
+WELL = replace(ROW, balancer="healthy", database="24 MiB 1%")
+ILL = replace(
+    ROW,
+    master="m2-c",
+    machine="TERMINATED",
+    serves="not ready",
+    etcd="voter, ill",
+    balancer="not in its group",
+    kubernetes="1.36.3 → 1.37.2",
+    kubelet="1.35.9",
+    etcd_version="3.7.0, data 3.6",
+    database="2048 MiB 100% NOSPACE",
+    certificates="ended",
+    said="12 min ago",
+)
+STUCK = PoolRow(
+    "web", "europe-west1-b", "2 of 3", "4", "1", "a budget allows no eviction from dev-web-b-aaaa " * 3
+)
+SNAPSHOT = "snapshots/2026-01-02T03:04:05Z-4711-m1-b.db,"
+FACTS = {"backup": f"{SNAPSHOT} 30 min old, revision 4711, verified 29 min ago"}
+
+
+def test_a_narrow_terminal_has_two_tables() -> None:
+    assert table([WELL], 80) == [
+        "MASTER  ZONE            MACHINE  SERVES   ETCD    BALANCER  SAID",
+        "m1-b    europe-west1-b  RUNNING  serving  leader  healthy   4 s ago",
+        "",
+        "MASTER  KUBERNETES  KUBELET  ETCD VERSION  DATABASE   CERTIFICATES",
+        "m1-b    1.36.3      1.36.3   3.6.8         24 MiB 1%  300 days",
+    ]
+
+
+def test_columns_that_repeat_others_go_before_a_table_is_divided_again() -> None:
+    assert table([WELL], 60) == [
+        "MASTER  MACHINE  SERVES   ETCD    BALANCER  SAID",
+        "m1-b    RUNNING  serving  leader  healthy   4 s ago",
+        "",
+        "MASTER  KUBERNETES  ETCD VERSION  DATABASE   CERTIFICATES",
+        "m1-b    1.36.3      3.6.8         24 MiB 1%  300 days",
+    ]
+
+
+@pytest.mark.parametrize("width", [53, 60, 80, 100, 120, 160])
+def test_trouble_fits_and_none_is_lost(width: int) -> None:
+    text = screen("mend", "dev.", [], [[WELL, ILL], [STUCK]], FACTS, width=width)
+    assert max(map(len, text.splitlines())) <= width
+    own = "\n".join(line for line in text.splitlines() if line.startswith("m2-c"))
+    assert {each for each in astuple(ILL) if each not in own} <= {ILL.zone}
+    assert text.split().count("dev-web-b-aaaa") == 3
+    assert SNAPSHOT in text.split()
+
+
+def test_a_pipe_gets_whole_lines() -> None:
+    lines = screen("mend", "dev " * 50, ["word " * 50], [[WELL, ILL]], FACTS).splitlines()
+    assert len(lines) == 8
+    assert all(each in lines[5] for each in astuple(ILL))
 
 
 def test_columns_that_nobody_has_a_word_in_are_left_out() -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 import pytest
@@ -11,6 +12,7 @@ from components.google.provider_config import ProviderConfig
 from components.google.transport import Google
 from components.present.facts import Present, Unseen
 from components.present.look import look
+from tests.components.present.masters import status
 from tests.components.recording import NOBODY
 from tests.http_server import HttpServer, Quiet
 
@@ -20,6 +22,16 @@ class EmptyBucket(Quiet):
         self.send_response(200)
         self.end_headers()
         self.wfile.write(b"{}")
+
+
+class FormerMaster(Quiet):
+    def do_GET(self) -> None:
+        listed = {"items": [{"name": "status/m2-c.json", "updated": "2020-01-01T00:00:00Z"}]}
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(
+            (status("m2-c", "").to_json() if "alt=media" in self.path else json.dumps(listed)).encode()
+        )
 
 
 @pytest.fixture
@@ -54,3 +66,11 @@ def test_a_sole_master_s_load_balancer_is_asked_where_it_has_one(balancer: str, 
     seen = look(config.replicas, config, through())
     assert isinstance(seen, Present)
     assert any("the load balancer could not be asked" in each for each in seen.unasked) == asked
+
+
+def test_the_report_of_a_master_outside_the_state_is_kept(monkeypatch: pytest.MonkeyPatch) -> None:
+    with HttpServer(FormerMaster) as server:
+        monkeypatch.setenv("GOOGLE_STORAGE_CUSTOM_ENDPOINT", f"{server.url}/storage/v1/")
+        seen = look([], of_one(), through())
+    assert isinstance(seen, Present)
+    assert [report.status for report in seen.others] == [status("m2-c", "")]
