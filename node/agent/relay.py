@@ -14,9 +14,8 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from http import HTTPStatus
-from http.server import BaseHTTPRequestHandler
 from pathlib import Path
-from socketserver import ThreadingTCPServer
+from socketserver import BaseRequestHandler, ThreadingTCPServer
 from typing import Any
 
 from node.agent.jobs import AGENT, jobs
@@ -32,9 +31,13 @@ from node.host.web import Reply, WebError, request
 PATIENCE_SECONDS = 5.0
 MOST_CONNECTIONS = 16
 """More are closed at once, so that nobody can use up the agent's threads or memory."""
+MOST_HEAD_BYTES = 16 << 10
+"""Of a request's line and headers together."""
 
 _ROLE = f"/apis/rbac.authorization.k8s.io/v1/clusterroles/{READER}"
 _BEARER = re.compile(r"Bearer ([!-~]+)")
+_GET = re.compile(r"GET ([!-~]+) HTTP/1\.[01]\r\n")
+_AUTHORIZATION = re.compile(r"\r\nAuthorization:([^\r]*)", re.IGNORECASE)
 
 
 def relayed(machine: Machine) -> dict[str, str]:
@@ -128,16 +131,35 @@ class _Server(ThreadingTCPServer):
             self._free.release()
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(BaseRequestHandler):
+    """Answers one request. `http.server` would let a stranger send 6 MB of headers, as slowly as they like, and then parse
+    them as an e-mail, which takes hours for some.
+    """
+
     server: _Server
 
-    def do_GET(self) -> None:
-        reply = self.server.answer(self.path, self.headers.get("Authorization", ""))
-        self.send_response(reply.status)
-        self.send_header("Content-Type", reply.headers.get("content-type", "text/plain"))
-        self.send_header("Content-Length", str(len(reply.body)))
-        self.end_headers()
-        self.wfile.write(reply.body)
+    def handle(self) -> None:
+        head = self._head()
+        if not (asked := _GET.match(head)):
+            return
+        authorization = _AUTHORIZATION.search(head)
+        reply = self.server.answer(asked[1], authorization[1].strip() if authorization else "")
+        said = (
+            f"HTTP/1.0 {reply.status:d} \r\n"
+            f"Content-Type: {reply.headers.get('content-type', 'text/plain')}\r\n"
+            f"Content-Length: {len(reply.body)}\r\n\r\n"
+        )
+        self.request.settimeout(PATIENCE_SECONDS)
+        self.request.sendall(said.encode("latin-1") + reply.body)
 
-    def log_message(self, *_: Any) -> None:
-        pass
+    def _head(self) -> str:
+        """Returns the request's line and headers; empty if they are too long, too late or cut off."""
+        head, end = b"", time.monotonic() + PATIENCE_SECONDS
+        while len(head) < MOST_HEAD_BYTES and (left := end - time.monotonic()) > 0:
+            self.request.settimeout(left)
+            if not (more := self.request.recv(MOST_HEAD_BYTES - len(head))):
+                break
+            head += more
+            if b"\r\n\r\n" in head:
+                return str(head, "latin-1")
+        return ""

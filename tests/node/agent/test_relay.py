@@ -6,7 +6,7 @@ import os
 import socket
 import ssl
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from http import HTTPStatus
 from ipaddress import IPv4Address
@@ -47,6 +47,11 @@ class Master:
     def issue(self) -> None:
         for name, content in ClusterTrust().files(HERE.node_name, HERE.address, HERE.api_address).items():
             write(under(self.root, paths.secret(name)), content, 0o600)
+
+    def connect(self) -> ssl.SSLSocket:
+        context = ssl.create_default_context(cafile=under(self.root, paths.secret("ca.crt")))
+        connection = socket.create_connection((HERE.address, ports.RELAY), timeout=60)
+        return context.wrap_socket(connection, server_hostname=HERE.address)
 
     def status(self, authorization: str = "") -> int:
         """0 without an answer."""
@@ -96,6 +101,39 @@ def test_silent_connections_are_limited(master: Master, monkeypatch: pytest.Monk
             silent.enter_context(socket.create_connection((HERE.address, ports.RELAY)))
         assert master.status() == 0
     until("it answers again", lambda: master.status() == 401)
+
+
+def test_a_request_that_trickles_in_loses_its_place(master: Master) -> None:
+    master.relay.look()
+    with master.connect() as slow:
+
+        def is_closed() -> bool:
+            try:
+                slow.sendall(b"G")
+            except OSError:
+                return True
+            return False
+
+        until("the agent hangs up", is_closed, 30)
+
+
+@pytest.mark.parametrize(
+    ("header", "status"),
+    [
+        pytest.param(b"authorization: Bearer unknown", b"503", id="a name in lower case"),
+        pytest.param(b"Cookie: " + b"x" * 20_000, b"", id="too long"),
+        pytest.param(
+            b"Content-Type: multipart/mixed; boundary*0*=a; boundary*=b", b"401", id="no e-mail has this"
+        ),
+    ],
+)
+def test_headers_of_strangers(master: Master, header: bytes, status: bytes) -> None:
+    master.relay.look()
+    answer = b""
+    with master.connect() as connection, suppress(OSError):
+        connection.sendall(b"GET /metrics/etcd HTTP/1.1\r\n" + header + b"\r\n\r\n")
+        answer = connection.recv(len("HTTP/1.0 200"))
+    assert answer[-3:] == status
 
 
 @pytest.mark.parametrize(
