@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
+from node.contract import ports
 from node.contract.base_addons import LABEL
 from tests.conformance import images, upstream
 from tests.conformance.judging import Ended
@@ -98,6 +99,21 @@ def test_pods_of_every_zone_and_of_masters_reach_a_service_by_its_name(life: Sit
         assert address in life.kubectl("exec", pod, "--", "/bin/busybox", "nslookup", NAME)
         found[f"{pod} on {each['spec']['nodeName']}"] = _fetched(life, pod, address)
     assert set(found.values()) == {"here"}, found
+
+
+def test_a_service_outlives_kube_proxy(life: Site) -> None:
+    """A new kube-proxy compares all rules with all Services, as each does once an hour."""
+    life.kubectl("delete", "pods", "--namespace=kube-system", "--selector=k8s-app=kube-proxy")
+    life.names_and_services()
+    ask = ("curl", "--silent", f"http://127.0.0.1:{ports.KUBE_PROXY_METRICS}/metrics")
+    written = re.compile(r'sync_proxy_rules_last_timestamp_seconds{ip_family="IPv4"} [1-9]')
+    until(
+        "the master's has written its rules",
+        lambda: written.search(life.inside(vm(ONE[0]), *ask, check=False)),
+    )
+    [visitor] = _pods(life, "visitor")
+    address = life.get("service/sleeper")["spec"]["clusterIP"]
+    assert _fetched(life, visitor["metadata"]["name"], address) == "here"
 
 
 def test_what_nodes_and_pods_use_is_known(life: Site) -> None:

@@ -54,6 +54,11 @@ METRICS_SERVER: Final = "v0.8.1"
 NFT: Final = "/usr/sbin/nft"
 """kube-proxy's tool, and with it, in its image, the libraries that it loads."""
 
+PROTOCOLS: Final = "/etc/protocols"
+"""Without it, `NFT` lists `6` for `tcp`. kube-proxy then takes all its Services for left over, and deletes their rules when
+it starts again, and after an hour. Its published image has the file from distroless (GoogleContainerTools/distroless#79).
+"""
+
 
 @dataclass(frozen=True)
 class ContainerImage:
@@ -99,7 +104,7 @@ def images(built: Built) -> tuple[ContainerImage, ...]:
         pause,
         own("etcd", built.etcd, ETCD, "etcdctl", "etcdutl"),
         *(own(name, kubernetes, f"v{KUBERNETES}") for name in programs),
-        replace(proxy, others=built.nft),
+        replace(proxy, others={**built.nft, PROTOCOLS: root / PROTOCOLS[1:]}),
         own("coredns", built.coredns, COREDNS),
         own("metrics-server", built.metrics, METRICS_SERVER),
     )

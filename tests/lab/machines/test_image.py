@@ -40,10 +40,11 @@ def test_the_tag_of_dns_is_the_tables() -> None:
     assert shipped().newest("coredns") == recipe.COREDNS
 
 
-@pytest.mark.parametrize("name", ["usr/local/bin/kube-proxy", "usr/sbin/nft"])
+@pytest.mark.parametrize("name", ["usr/local/bin/kube-proxy", "usr/sbin/nft", "etc/protocols"])
 def test_kube_proxy_has_its_tool_beside_it(tmp_path: Path, name: str) -> None:
-    for program in ("kube-proxy", "nft"):
-        (tmp_path / program).write_text(program)
+    (tmp_path / "etc").mkdir()
+    for file in ("kube-proxy", "nft", "etc/protocols"):
+        (tmp_path / file).write_text(file)
     [proxy] = [each for each in recipe.images(built(tmp_path)) if "kube-proxy" in each.reference]
     archive.write(proxy, tmp_path / "image.tar")
     with tarfile.open(tmp_path / "image.tar") as image:
