@@ -14,7 +14,7 @@ SHARE: Final = 0.25
 """A pause is this share of the time for which the work has been failing. So a short outage hardly gets longer."""
 
 LONGEST_SECONDS: Final = 90.0
-"""Half of what a gate waits for a machine that has failed: an update that is typed after the repair sees the next try."""
+"""Far less than a gate waits for a master: an update that is typed after the repair sees the next try."""
 
 
 def pause(failing_seconds: float, shortest: float) -> float:

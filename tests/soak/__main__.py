@@ -2,6 +2,8 @@
 
 Ends with 1 at a lost write, a broken promise, an update that doesn't come to its end, a client that waited longer than was
 to be expected, or anything that is left over. The lab's folder then stays.
+
+Run nothing beside it. Five masters and their clients use two cores, and with less their API servers answer too late.
 """
 
 from __future__ import annotations
@@ -30,7 +32,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     with site(folder / "lab") as life:
         report = live(life, first, changes(given.seed, first), given.minutes * 60)
     print(
-        f"{report.changes} changes, {len(report.beyond)} cost more than was to be expected, {len(report.leaks)} leaks"
+        f"{report.changes} changes, {len(report.beyond)} gaps longer than was to be expected, {len(report.leaks)} leaks"
     )
     print("\n".join((*report.beyond, *report.leaks)))
     if report.well:

@@ -31,6 +31,9 @@ class Backups:
     of_disks: int
     disks_deleted: int
 
+    def __str__(self) -> str:
+        return f"snapshots: {self.of_etcd} of etcd, {self.of_disks} of {self.disks_deleted} deleted disks"
+
     def surplus(self, before: Backups, change: Change) -> list[str]:
         """Each data disk leaves one snapshot. An update that is cut off may have taken it already."""
         leaving = set(change.before.replicas) - set(change.asked.replicas)

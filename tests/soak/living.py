@@ -25,7 +25,7 @@ JOIN_SECONDS = 420.0
 
 @dataclass
 class Report:
-    """`beyond`: changes that cost clients more than was to be expected; `leaks`: what stands that nobody asks for."""
+    """`beyond`: gaps that were longer than was to be expected; `leaks`: what stands that nobody asks for."""
 
     changes: int = 0
     beyond: list[str] = field(default_factory=list)
