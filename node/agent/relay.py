@@ -26,6 +26,7 @@ from node.contract.metadata import Machine
 from node.contract.scraping import HTTP, METRICS, READER, SELF_SIGNED
 from node.host import paths
 from node.host.files import under
+from node.host.threads import kept
 from node.host.web import Reply, WebError, request
 
 PATIENCE_SECONDS = 5.0
@@ -72,7 +73,7 @@ class Relay:
                 self._server = _Server(machine.address, self._root, self.answer)
             except OSError as error:
                 return f"metrics can't be served at port {ports.RELAY}: {error}"
-            threading.Thread(target=self._server.serve_forever, name="relayed", daemon=True).start()
+            kept("relayed", self._server.serve_forever, print)
         return f"serves metrics at port {ports.RELAY}: there is a ClusterRole {READER}" if wanted else ""
 
     def answer(self, path: str, authorization: str) -> Reply:
