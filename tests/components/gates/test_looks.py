@@ -132,7 +132,7 @@ def test_without_a_quorum_no_later_minor_is_recorded_as_served(
     status = replace(cluster(*THREE).fresh["m2-c"], phase="starting", etcd=None, applied_hash="new")
     seen = MagicMock(cluster=lambda _: ClusterStatus({"m2-c": status}))
     seen.compute.machines_at.return_value = {}
-    seen.bucket.return_value.text.return_value = ""
+    seen.bucket.return_value.text.return_value = b""
     monkeypatch.setattr(checks, "_reader", lambda _: seen)
     monkeypatch.setattr(looks._QUORUM_AT_FIRST, "lost", lambda *_: True)
     monkeypatch.setenv(checks.DEADLINE_VARIABLE, "0.01")
