@@ -1,12 +1,14 @@
-"""A machine to be set up: its root, and the programs that would be run on it."""
+"""A machine to be set up: its root, the programs that would be run on it, and its cloud."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from tests.node.bootstrap.site import Programs, a_root
+from lab.simulator.server import Simulator
+from tests.node.bootstrap.site import Cloud, Programs, a_root
 
 
 @pytest.fixture
@@ -17,3 +19,12 @@ def root(tmp_path: Path) -> Path:
 @pytest.fixture
 def programs(root: Path) -> Programs:
     return Programs(root)
+
+
+@pytest.fixture
+def cloud(tmp_path: Path) -> Iterator[Cloud]:
+    simulator = Simulator(tmp_path / "simulator").start()
+    cloud = Cloud(simulator.url)
+    with cloud.metadata.serving():
+        yield cloud
+    simulator.stop()

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from lab.simulator.server import Simulator
 from node.bootstrap import command
 from node.bootstrap.beat import Beat
 from node.contract import timings
@@ -20,15 +18,6 @@ from tests.node.bootstrap.site import Cloud, Programs
 from tests.waiting import until
 
 STATUS = "status/m1-b.json"
-
-
-@pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[Cloud]:
-    simulator = Simulator(tmp_path / "simulator").start()
-    cloud = Cloud(simulator.url)
-    with cloud.metadata.serving():
-        yield cloud
-    simulator.stop()
 
 
 def written_again(cloud: Cloud) -> ReplicaStatus:

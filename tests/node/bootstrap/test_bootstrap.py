@@ -6,12 +6,10 @@ import hashlib
 import json
 import subprocess
 import threading
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from lab.simulator.server import Simulator
 from node.bootstrap import every_machine
 from node.bootstrap.command import attempt
 from node.bootstrap.every_machine import Site, update_zipapp
@@ -29,15 +27,6 @@ from node.release.startup import STARTUP_SCRIPT
 from tests.node.bootstrap.site import KUBELET, Cloud, Programs, artifacts
 from tests.node.host.test_archives import packed
 from tests.node.manifests.test_manifests import PLAIN
-
-
-@pytest.fixture
-def cloud(tmp_path: Path) -> Iterator[Cloud]:
-    simulator = Simulator(tmp_path / "simulator").start()
-    cloud = Cloud(simulator.url)
-    with cloud.metadata.serving():
-        yield cloud
-    simulator.stop()
 
 
 def status(cloud: Cloud) -> ReplicaStatus:
