@@ -43,6 +43,8 @@ gcp:
   - gcp:projects/iAMMember:IAMMember
   - gcp:projects/iAMCustomRole:IAMCustomRole
   - gcp:projects/service:Service
+  - gcp:iam/workloadIdentityPool:WorkloadIdentityPool
+  - gcp:iam/workloadIdentityPoolProvider:WorkloadIdentityPoolProvider
   - gcp:dns/managedZone:ManagedZone
   - gcp:dns/recordSet:RecordSet
   - gcp:kms/keyRing:KeyRing
