@@ -6,7 +6,6 @@ from dataclasses import dataclass
 
 from ha_masters.config import values
 from ha_masters.config.offsite import OffsiteSpec
-from ha_masters.config.rehearsal import drill_interval
 from ha_masters.config.setting import section, setting
 
 
@@ -33,7 +32,7 @@ class BackupSpec:
     retention_seconds: int = setting("retention", values.duration("1d", "365d", whole_days=True), 7 * 86_400)
     keep: KeepSpec = section("keep", KeepSpec)
     offsite: OffsiteSpec = section("offsite", OffsiteSpec)
-    drill_interval_seconds: int = setting("drill", drill_interval, 0)
+    drill_interval_seconds: int = setting("drill", values.duration_or_off("1h", "30d"), 0)
 
     @property
     def retention_days(self) -> int:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ha_masters.config import values
 from ha_masters.config.access import ApiSpec, leave_free
 from ha_masters.config.errors import Refused
 from ha_masters.config.section import Section
@@ -11,8 +12,8 @@ OFF, SERVICES = "off", "services"
 
 
 def mode(value: object) -> str:
-    """Returns one of the modes. YAML 1.1 reads a bare `off` as false, and Pulumi may pass that on as text."""
-    if value in (OFF, False, "false"):
+    """Returns one of the modes."""
+    if values.is_off(value):
         return OFF
     if value != SERVICES:
         raise Refused(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ha_masters.config import values
 from ha_masters.config.cloud_controller import OFF
 from ha_masters.config.errors import Refused
 
@@ -9,8 +10,7 @@ CLOUD_LOGGING = "cloud-logging"
 
 
 def destination(value: object) -> str:
-    """YAML 1.1 reads a bare `off` as false, and Pulumi may pass that on as text."""
-    if value in (OFF, False, "false"):
+    if values.is_off(value):
         return OFF
     if value != CLOUD_LOGGING:
         raise Refused(

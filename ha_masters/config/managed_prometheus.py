@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from ha_masters.config import values
 from ha_masters.config.access import ApiSpec, leave_free
 from ha_masters.config.artifact_values import DIGITS, reference
-from ha_masters.config.cloud_controller import OFF
 from ha_masters.config.errors import Refused
 from ha_masters.config.section import Section
 from ha_masters.node.contract import ports
@@ -15,11 +15,11 @@ TAG = "v2.53.5-gmp.9-gke.0"
 
 
 def collector(value: object) -> str:
-    """Returns the image; empty for none. YAML 1.1 reads a bare `off` as false, and Pulumi may pass that on as text.
+    """Returns the image; empty for none.
 
     Google publishes it in its own registry, without a list of digests that this program could include.
     """
-    if value in (OFF, False, "false"):
+    if values.is_off(value):
         return ""
     if value in (True, "true", "on"):
         raise Refused(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ha_masters.config import values
 from ha_masters.config.errors import Refused
 from ha_masters.config.section import Section
 
@@ -9,8 +10,8 @@ ENFORCE, OFF = "enforce", "off"
 
 
 def mode(value: object) -> str:
-    """Returns one of the modes, or an empty text for the default. YAML 1.1 reads a bare `off` as false."""
-    if value in (OFF, False, "false"):
+    """Returns one of the modes, or an empty text for the default."""
+    if values.is_off(value):
         return OFF
     if value not in (ENFORCE, ""):
         raise Refused(f"is neither {ENFORCE} nor {OFF}", "Write one of the two")

@@ -62,16 +62,6 @@ def _drain_timeout(value: object) -> int:
     return seconds
 
 
-def _repair_after(value: object) -> int:
-    """Returns seconds; 0 for `off`, which YAML reads as false unless it is quoted."""
-    if value is False or value == "off":
-        return 0
-    try:
-        return values.duration("5m", "1d")(value)
-    except Refused as refused:
-        raise Refused(refused.wrong, "Write a duration from 5m to 1d, or off") from None
-
-
 _SIZE = values.whole(0, MOST_A_ZONE, "nodes per zone")
 
 
@@ -102,7 +92,7 @@ class PoolSpec:
     drain_timeout_seconds: int = setting("drainTimeout", _drain_timeout, 10 * 60)
     protect_workloads: bool = setting("protectWorkloads", values.boolean, True)
     """Whether a replacement stops if evicted pods have no other node, or don't become ready again."""
-    repair_after_seconds: int = setting("repairAfter", _repair_after, 10 * 60)
+    repair_after_seconds: int = setting("repairAfter", values.duration_or_off("5m", "1d"), 10 * 60)
     """How long a node of a fixed-size pool may stay NotReady before it is replaced. 0 turns repairs off."""
     kubelet: Mapping[str, Any] = own("kubelet", {})
     reservations: str = setting("reservations", values.one_of(SCALED, FIXED), SCALED)

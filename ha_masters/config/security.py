@@ -19,8 +19,7 @@ _OLDER_DEFAULTS: Final = {"tenant_isolation": WARN, "pod_security": PRIVILEGED, 
 
 
 def _isolation(value: object) -> str:
-    """Some YAML parsers read an unquoted `off` as false."""
-    return OFF if value is False else values.one_of(*ISOLATIONS)(value)
+    return OFF if values.is_off(value) else values.one_of(*ISOLATIONS)(value)
 
 
 @dataclass(frozen=True, slots=True)

@@ -77,6 +77,11 @@ def boolean(value: object) -> bool:
     raise Refused(f"is {kind(value)} where true or false is expected", "Write true or false")
 
 
+def is_off(value: object) -> bool:
+    """YAML 1.1 reads a bare `off` as false, and Pulumi may pass that on as text."""
+    return value is False or value in ("off", "false")
+
+
 def whole(minimum: int, maximum: int, unit: str = "") -> Callable[[object], int]:
     """Returns a reader of whole numbers from `minimum` to `maximum`; `unit` is a word for refusals."""
     bounds = f"{minimum} to {maximum} {unit}".rstrip()
@@ -125,6 +130,18 @@ def duration(minimum: str, maximum: str, whole_days: bool = False) -> Callable[[
         if whole_days and length % _UNITS["d"]:
             raise Refused("is not a number of whole days, as a bucket counts them", "Use a value such as 7d")
         return length
+
+    return read
+
+
+def duration_or_off(minimum: str, maximum: str) -> Callable[[object], int]:
+    """Returns a reader like `duration`, which also accepts `off` and returns 0 for it."""
+
+    def read(value: object) -> int:
+        try:
+            return 0 if is_off(value) else duration(minimum, maximum)(value)
+        except Refused as refused:
+            raise Refused(refused.wrong, f"Write a duration from {minimum} to {maximum}, or off") from None
 
     return read
 
