@@ -42,6 +42,8 @@ ELSEWHERE: Mapping[str, str] = {
     "autoscaling": _SIZE,
     "accelerators": _GPUS,
     "guestaccelerators": _GPUS,
+    "serviceaccount": "Remove it: the stack creates the VMs' accounts. For pods, see workloadIdentity",
+    "serviceaccountissuer": "Remove it. To make Google accept the cluster's tokens, set workloadIdentity",
     "kubeletconfig": "Did you mean pools[].kubelet?",
     "gceprivatecluster": _INSIDE,
     "privatecluster": _INSIDE,

@@ -91,6 +91,7 @@ def plan(before: Run, after: StackConfig) -> str:
         ({"networkTags": ["dev-master"]}, "networkTags", "Remove dev-master"),
         ({"networkTags": [f"t{n}" for n in range(64)]}, "networkTags", "63 or fewer"),
         ({"accelerators": [T4]}, "accelerators", "gpus: {type: nvidia-tesla-t4, count: 1}"),
+        ({"serviceAccount": "ml@p.iam.gserviceaccount.com"}, "serviceAccount", "workloadIdentity"),
         ({"gpus": {"count": 1}}, "gpus", "has no type"),
         ({"gpus": {"type": "nvidia-l4"}}, "gpus.type", "come with their machine type"),
         ({"gpus": T4 | {"count": 3}}, "gpus", "Choose 1, 2 or 4"),

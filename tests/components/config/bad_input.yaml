@@ -794,8 +794,8 @@
       setting. Options of the API server are api.extraNames, api.oidc, api.audit, api.logLevel,
       api.enableAdmissionPlugins and api.disableAdmissionPlugins.
     - >-
-      ha-masters:masters.serviceAccount: "default" is not a recognized setting. Remove it. The settings here
-      are machineType, image, bootDiskType, bootDiskSizeGb, publicAddresses, portsForPods.
+      ha-masters:masters.serviceAccount: "default" is not a recognized setting. Remove it: the stack creates
+      the VMs' accounts. For pods, see workloadIdentity.
     - >-
       ha-masters:masters.sshKey: "ssh-rsa AAAA" is not a recognized setting. Remove it. The settings here
       are machineType, image, bootDiskType, bootDiskSizeGb, publicAddresses, portsForPods.
