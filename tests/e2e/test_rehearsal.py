@@ -8,7 +8,6 @@ from __future__ import annotations
 import base64
 import hashlib
 import math
-import time
 from collections.abc import Iterator
 from datetime import datetime
 from typing import Any
@@ -23,7 +22,7 @@ from ha_masters.node.contract.rehearsal import FAILED, PASSED, Result
 from ha_masters.node.contract.snapshots import VERIFIED_AT
 from ha_masters.node.host import paths
 from ha_masters.node.host.bucket import Bucket
-from tests.e2e.gaps import Request
+from tests.e2e.gaps import Request, acknowledged
 from tests.e2e.history import BOOT_SECONDS
 from tests.e2e.lab import on_machines
 from tests.e2e.mirror import PROGRAMS, Mirror
@@ -36,8 +35,12 @@ from tests.waiting import until
 pytestmark = [*on_machines(timeout=2400), pytest.mark.live]
 
 MASTER, PATCH = vm(ONE[0]), "1.36.4"
+DRILLS = 6
 LONG_AGO = Result(PASSED, "", "m1-b", "2020-01-01T00:00:00Z")
 ENCRYPTED = b"k8s:enc:secretbox:v1:key-"
+OWN_DISK = f"mount -t tmpfs -o size=4G boot /srv; cp -a {paths.STATE}/. /srv; mount --bind /srv {paths.STATE}"
+"""A lab machine's boot disk is this computer's, and a rehearsal is skipped if that is nearly full."""
+
 SAVE = f"""
 import base64, io, pathlib, sys
 sys.path.insert(0, "{paths.ZIPAPP}")
@@ -54,34 +57,45 @@ def life(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         made.stack.config |= {"upgradeRehearsal": "required", "etcd": {"backup": {"drill": "1d"}}}
         made.up(ONE)
         made.ready(ONE, BOOT_SECONDS)
+        made.inside(MASTER, "sh", "-ec", OWN_DISK)
         made.kubectl("create", "secret", "generic", "hidden", "--from-literal=word=xyzzy")
         _upload(made, _snapshot(made))
         yield made
 
 
-def test_a_drill_passes_within_its_limits_while_a_client_writes(life: Site) -> None:
-    with life.load(reads=1, writes=10) as client:
-        _make_drill_due(life)
-        sandbox = until("the sandbox runs", lambda: _sandbox(life), 120, life.statuses)
-        drill = _drill(life)
-        ended = Result.parse(_text(life, DRILL))
-        time.sleep(ended.seconds + 5)
-        requests = client.stop()
+def test_a_drill_passes_within_its_limits(life: Site) -> None:
+    _make_drill_due(life)
+    sandbox = until("the sandbox runs", lambda: _sandbox(life), 120, life.statuses)
+    drill = _drill(life)
+    life.tell(f"drill: {drill['detail']}; {sandbox}")
     assert drill["outcome"] == PASSED, drill
     assert "decrypted 1 Secret" in drill["detail"]
     assert sandbox["MemoryMax"].isdigit()
-    assert life.lost(requests) == set()
     assert "rehearsal" not in life.inside(MASTER, "ls", paths.STATE).split()
     assert told(life.stack)[1]["drill"].startswith("passed")
 
-    end = datetime.fromisoformat(ended.at).timestamp() + 1
-    during = [each for each in requests if end - ended.seconds - 1 <= each.start <= end]
-    without = [each for each in requests[20:] if each not in during]  # The first ones open their connections.
-    life.tell(f"drill: {drill['detail']}, in {ended.seconds} s; {sandbox}")
+
+def test_writes_succeed_during_drills(life: Site) -> None:
+    """Also reports their latency. The agent pauses between drills, and the writes of those pauses are the comparison."""
+    spans = []
+    with life.load(reads=1, writes=20) as client:
+        for _ in range(DRILLS):
+            _make_drill_due(life)
+            until("the drill has ended", lambda: Result.parse(_text(life, DRILL)) != LONG_AGO, 300)
+            ended = Result.parse(_text(life, DRILL))
+            assert ended.outcome == PASSED, ended.detail
+            end = datetime.fromisoformat(ended.at).timestamp() + 1
+            spans.append((end - ended.seconds - 1, end))
+        requests = client.stop()
+    writes = [each for each in requests if each.kind == "write"][20:]  # The first ones open the connections.
+    during = [each for each in writes if any(start <= each.start <= end for start, end in spans)]
+    without = [each for each in writes if each not in during]
     life.tell(
-        f"99th percentile of writes: {_p99(during) * 1000:.0f} ms during the drill, {_p99(without) * 1000:.0f} ms without "
+        f"99th percentile of writes: {_p99(during) * 1000:.0f} ms during {DRILLS} drills, {_p99(without) * 1000:.0f} ms without "
         f"({len(during)} and {len(without)} requests): {_p99(during) / _p99(without):.2f} times; aim: at most 2"
     )
+    assert len(acknowledged(during)) == len(during)
+    assert life.lost(requests) == set()
 
 
 def test_an_upgrade_whose_api_server_cannot_start_touches_no_master(life: Site) -> None:
@@ -163,7 +177,8 @@ def _sandbox(life: Site) -> dict[str, str]:
     """Returns the unit's properties once its API server runs, and checks its network and its memory limit."""
     pids = life.inside(MASTER, "pgrep", "-f", f"^{paths.STATE}/rehearsal/kube-apiserver", check=False).split()
     if not pids:
-        assert Result.parse(_text(life, DRILL)) == LONG_AGO, "the drill has ended without an API server"
+        last = Result.parse(_text(life, DRILL))
+        assert last == LONG_AGO, f"the drill has ended without an API server: {last.detail}"
         return {}
     shown = life.inside(MASTER, "systemctl", "show", UNIT, "--property=MemoryMax,MemoryCurrent,ControlGroup")
     unit = dict(line.split("=") for line in shown.splitlines())
@@ -174,5 +189,5 @@ def _sandbox(life: Site) -> dict[str, str]:
 
 
 def _p99(requests: list[Request]) -> float:
-    seconds = sorted(each.end - each.start for each in requests if each.kind == "write")
+    seconds = sorted(each.end - each.start for each in requests)
     return seconds[math.ceil(0.99 * len(seconds)) - 1]
