@@ -208,7 +208,8 @@ class Lab:
 
 
 def _zone(name: str) -> str:
-    return f"europe-west1-{name.rpartition('-')[2]}"
+    """A master's name ends with its zone's letter, and a worker's has four random characters after it."""
+    return f"europe-west1-{next(part for part in reversed(name.split('-')) if len(part) == 1)}"
 
 
 def unavailable() -> str:

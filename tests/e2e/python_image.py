@@ -27,7 +27,8 @@ def write(folder: Path) -> Path:
     site, standard = (Path(sysconfig.get_path(name)) for name in ("purelib", "stdlib"))
     files = {str(each): each.resolve() for each in standard.iterdir() if not _UNUSED.fullmatch(each.name)}
     files |= {f"{PACKAGES}/{each.relative_to(site)}": each for name in _WANTED for each in site.glob(name)}
-    programs = [PYTHON, *standard.glob("lib-dynload/*.so"), *(site / "cryptography").rglob("*.so")]
+    found = (file for each in files.values() for file in (each, *each.rglob("*.so")))
+    programs = [PYTHON, *(file for file in found if file.suffix == ".so")]
     loaded = subprocess.run(["ldd", *programs], capture_output=True, text=True, check=False).stdout
     files |= {path: Path(path).resolve() for path in re.findall(r"(/\S+) \(0x", loaded)}
     file = folder / "python.tar"

@@ -51,7 +51,7 @@ def test_gates_and_flags_take_effect_and_are_reverted(tmp_path_factory):
             stopped = life.stack.up(TWO, check=False, controlPlane={"apiServerFlags": BAD})
             life.stack.gate_deadline_seconds = GATE_SECONDS
             assert stopped.code != 0
-            assert "VersionTLS99" in stopped.output.partition("its log says")[2], stopped.output
+            assert "VersionTLS99" in stopped.output.rpartition("its log:")[2], stopped.output
             assert ["VersionTLS99" in _metadata(life, each) for each in TWO] == [True, False]
             assert life.kubectl("get", "--raw=/readyz") == "ok"
 
@@ -64,18 +64,17 @@ def _effects(life):
     """Without the gate, the API server drops a container's stop signal."""
     container = {"name": "a", "image": "a", "lifecycle": {"stopSignal": "SIGUSR1"}}
     overrides = json.dumps({"spec": {"os": {"name": "linux"}, "containers": [container]}})
-    dry = ("--dry-run=server", "--output=json")
-    pod = life.kubectl("run", "a", "--image=a", f"--overrides={overrides}", *dry)
-    service = life.kubectl(
-        "create", "service", "nodeport", "a", "--tcp=80", "--node-port=20050", *dry, check=False
-    )
+    pod = life.kubectl("run", "a", "--image=a", f"--overrides={overrides}", "--dry-run=server", "-o", "json")
+    # A dry run doesn't check the port's range.
+    service = life.kubectl("create", "service", "nodeport", "a", "--tcp=80", "--node-port=20050", check=False)
+    life.kubectl("delete", "service/a", "--ignore-not-found")
     life.nodes_number(3, BOOT_SECONDS)
     metrics = (life.kubectl("get", f"--raw=/api/v1/nodes/{node}/proxy/metrics") for node in life.nodes())
     enabled = f'kubernetes_feature_enabled{{name="{GATE}",stage="ALPHA"}} 1'
     return {
         "keeps the field": "SIGUSR1" in pod,
         "kubelets": [enabled in each for each in metrics],
-        "low port": '"nodePort": 20050' in service,
+        "low port": "created" in service,
     }
 
 

@@ -94,7 +94,7 @@ def test_node_settings_mirror_and_proxy_take_effect_and_are_reverted(tmp_path):
         assert life.inside(tuned, "findmnt", "-no", "FSTYPE", "/mnt/disks/ssd0") == "ext4\n"
         assert life.inside(tuned, "cat", "/mnt/disks/ssd0/boots") == f"12345 {PROXY}\n"
         assert "to-database" in life.instance(tuned)["tags"]["items"]
-        life.stack.settled()
+        life.stack.run("up", "--yes", "--skip-preview", "--expect-no-changes")
         print("node settings are in effect", flush=True)
 
         run_pod(life, tuned, f"registry.invalid/{NAME}:1")

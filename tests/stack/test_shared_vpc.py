@@ -27,11 +27,13 @@ def test_the_printed_commands_let_the_network_team_take_over_the_rules(stack, tm
     def rules():
         return {each["name"] for each in host.get("global/firewalls").body.get("items", ())}
 
-    stack.up(ONE, network=NETWORK, pools=POOLS, api={"internal": "beside"})
+    stack.config |= {"network": NETWORK, "pools": POOLS, "api": {"internal": "beside"}}
+    stack.up(ONE)
     ours = rules()
     assert "dev-etcd" in ours
 
-    rejected = stack.preview(ONE, check=False, network=NETWORK | {"firewall": "external"})
+    stack.config["network"] = NETWORK | {"firewall": "external"}
+    rejected = stack.preview(ONE, check=False)
     assert rejected.code != 0
     state = tmp_path / "state"
     state.mkdir()

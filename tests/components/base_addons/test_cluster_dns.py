@@ -77,7 +77,7 @@ def test_coredns_forwards_zones_and_serves_fixed_hosts(run, tmp_path):
     """Each upstream server knows every name, with an address of its own. No API server is there, so the cluster's names fail
     unless they are forwarded.
     """
-    content = run["workers-base-addons"].inputs["content"]
+    content = run["workers-base-addons"].inputs["content"]["value"]
     [corefile] = [
         each["data"]["Corefile"]
         for each in json.loads(content)["items"]

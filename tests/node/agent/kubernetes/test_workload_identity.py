@@ -78,9 +78,9 @@ def mounts(of):
     return [each["mountPath"] for each in of.get("volumeMounts", ()) if each["name"] == VOLUME]
 
 
-def injected(cluster):
+def injected(cluster, account="reader"):
     try:
-        return ANNOTATION in cluster.admitted()["metadata"].get("annotations", {})
+        return ANNOTATION in cluster.admitted(account=account)["metadata"].get("annotations", {})
     except WebError as error:
         if error.status == 503:  # The API server is still loading the schema of pods.
             return None
@@ -139,6 +139,12 @@ def test_only_pods_of_labelled_accounts_get_credentials(world):
     addons.sync()
     assert not any(cluster.client.get(cluster.client.path(each)) for each in policy["items"])
     world.wait("the policy has ended", lambda: injected(cluster) is False, 60)
+
+    metadata = {"namespace": "shop", "name": "later", "labels": {LABEL: "true"}}
+    cluster.client.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata})
+    world.bucket.write(WORKLOAD_IDENTITY, json.dumps(policy).encode())
+    addons.sync()
+    world.wait("the policy applies to an account that is new", lambda: injected(cluster, "later"), 60)
 
 
 def test_tokens_are_exchanged_at_each_stage_of_a_rotation(world):
