@@ -459,7 +459,7 @@ kube-controller-manager:
   concurrent-resource-quota-syncs: integer
   concurrent-resourceclaim-syncs: [~, ~, integer, integer]
   concurrent-service-endpoint-syncs: integer
-  concurrent-service-syncs: integer
+  concurrent-service-syncs: [integer, integer, integer, ~]
   concurrent-serviceaccount-token-syncs: integer
   concurrent-statefulset-syncs: integer
   concurrent-ttl-after-finished-syncs: integer

@@ -53,6 +53,9 @@ FILES = {
 }
 """Where each program declares its flags, below k8s.io/. Files with only flags that ha-masters manages are left out."""
 
+_UNUSED_FROM = {"cloud-provider/options/servicecontroller.go": "1.37"}
+"""Files that still exist in that minor, but whose flags the program no longer adds."""
+
 _FLAG = re.compile(r'^[^/\n]*\.(\w*)VarP?\(\s*[^"\n]+,\s*"([a-z][a-z0-9_-]*)"', re.MULTILINE)
 _KINDS = {"Bool": "boolean", "Duration": "duration", "Float": "number", "Int": "integer", "Uint": "integer"}
 _CLIENT_GATE = re.compile(r"^\t(\w+): +\{\n?(.*?)\},?\n(?=\t\w|\}|\n|\t//)", re.MULTILINE | re.DOTALL)
@@ -119,6 +122,8 @@ def table() -> str:
 
 def _texts(patterns: tuple[str, ...], release: str) -> Iterator[str]:
     for pattern in patterns:
+        if pattern in _UNUSED_FROM and minor(release) >= minor(_UNUSED_FROM[pattern]):
+            continue
         module, _, below = pattern.partition("/")
         files = [each for each in source(module, release).glob(below) if not each.stem.endswith("_test")]
         if not files:

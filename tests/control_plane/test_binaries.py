@@ -10,6 +10,7 @@ from ha_masters.config.control_plane import KEYS
 from ha_masters.config.managed_flags import instead
 from ha_masters.lab.toolchain.kubernetes import ensure
 from ha_masters.lab.toolchain.kubernetes.recipe import KUBERNETES_LATER
+from ha_masters.node.contract.control_plane import SCHEDULER, UNKNOWN_GATES, ControlPlaneOptions
 from ha_masters.releases import options
 from tests.control_plane import generate
 from tests.oldest import release
@@ -40,8 +41,9 @@ def run(minor, program, *arguments):
     return subprocess.run(command, capture_output=True, text=True, check=False, timeout=120)
 
 
-def gated(gates):
-    return "--feature-gates=" + ",".join(f"{name}={str(on).lower()}" for name, on in gates.items())
+def gated(program, gates):
+    """Returns the flag as a master writes it."""
+    return "--feature-gates=" + ControlPlaneOptions(gates).flags_of(program, "")["feature-gates"]
 
 
 @pytest.mark.parametrize("program", KEYS)
@@ -63,11 +65,12 @@ def test_flags_and_their_kinds(minor, program):
 
 @pytest.mark.parametrize("program", [*KEYS, "kubelet"])
 def test_stages_and_defaults_of_gates(minor, program):
-    shown = re.findall(r"(\w+)=true\|false \((\w+) - default=(\w+)\)", run(minor, program, "--help").stdout)
+    usage = run(minor, program, "--help").stdout
+    shown = re.findall(r"(\w+)=true\|false \((\w+) - default=(\w+)\)(?! if --min-compatibility)", usage)
     table = {
         (name, gate.stage.upper(), str(gate.default).lower())
         for name, gate in options.gates(minor).items()
-        if gate.stage in ("alpha", "beta")
+        if gate.stage in ("alpha", "beta") and name not in UNKNOWN_GATES.get(program, ())
     }
     different = {name for name, _, _ in table ^ set(shown)}
     if (minor, program) == ("1.34", "kube-controller-manager"):
@@ -78,9 +81,8 @@ def test_stages_and_defaults_of_gates(minor, program):
 @pytest.mark.parametrize("program", KEYS)
 def test_every_gate_is_known_and_exactly_the_locked_ones_cannot_change(minor, program):
     gates = options.gates(minor)
-    said = run(
-        minor, program, gated({name: not gate.default for name, gate in gates.items()}), "--version"
-    ).stderr
+    changed = {name: not gate.default for name, gate in gates.items()}
+    said = run(minor, program, gated(program, changed), "--version").stderr
     assert "unrecognized" not in said
     locked = set(re.findall(r"feature gate (\w+) to \w+, feature is locked", said))
     assert locked == {name for name, gate in gates.items() if gate.locked}
@@ -92,7 +94,7 @@ def test_dependencies_of_gates(minor):
     needed = {each for gate in gates.values() for each in gate.needs}
     given = {name: name not in needed for name, gate in gates.items() if not gate.locked}
     on = {name for name, gate in gates.items() if given.get(name, gate.default)}
-    said = run(minor, "kube-scheduler", gated(given), "--version").stderr
+    said = run(minor, SCHEDULER, gated(SCHEDULER, given), "--version").stderr
     reported = re.findall(r"(\w+) is enabled, but depends on features that are disabled: \[([\w ]+)\]", said)
     assert {(name, each) for name, missing in reported for each in missing.split()} == {
         (name, each) for name in on for each in gates[name].needs if each not in on

@@ -120,12 +120,18 @@ def test_an_upgrade_that_removes_or_locks_a_gate_in_use_is_rejected():
     assert "is locked to" in str(raised.value)
 
 
-def test_an_upgrade_that_removes_a_flag_in_use_is_rejected(monkeypatch):
-    """No supported minor has removed a flag yet."""
-    monkeypatch.setattr(options, "flags", lambda _, minor: {"old": "string"} if minor < "1.36" else {})
-    assert parsed(merged(living(), flag("old", "x", version="1.35.2"))).control_plane.api_server_flags
-    with pytest.raises(ConfigErrors, match=r"is a kube-apiserver flag that Kubernetes 1\.36 removes"):
-        parsed(merged(living(), flag("old", "x")))
+def test_an_upgrade_that_removes_a_flag_in_use_is_rejected():
+    config = merged(living(), flag("concurrent-service-syncs", 2, "controllerManagerFlags"))
+    assert parsed(config).control_plane.controller_manager_flags
+    with pytest.raises(ConfigErrors, match=r"kube-controller-manager flag that Kubernetes 1\.37 removes"):
+        parsed(config | {"kubernetesVersion": "1.37.2"})
+
+
+def test_the_scheduler_is_not_given_a_gate_that_it_does_not_know():
+    gate = "ControllerManagerReleaseLeaderElectionLockOnExit"
+    machine = replace(MACHINE, control_plane=ControlPlaneOptions({gate: True}))
+    given = {program for program, command in commands(machine).items() if gate in " ".join(command)}
+    assert given == {"kube-apiserver", "kube-controller-manager"}
 
 
 def test_the_table_has_every_supported_minor():

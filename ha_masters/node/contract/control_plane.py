@@ -22,6 +22,9 @@ FEATURE_GATES: Final = "featureGates"
 BINARY_VERSION: Final = "binaryVersion"
 EMULATED_VERSION: Final = "emulated-version"
 
+UNKNOWN_GATES: Final = {SCHEDULER: ("ControllerManagerReleaseLeaderElectionLockOnExit",)}
+"""Gates that the other programs accept, and that would keep this one from starting."""
+
 
 @dataclass(frozen=True)
 class ControlPlaneOptions:
@@ -36,7 +39,8 @@ class ControlPlaneOptions:
 
     def flags_of(self, program: str, kubernetes_version: str) -> dict[str, str]:
         """Returns the flags to add to the program's command."""
-        gates = ",".join(f"{name}={str(on).lower()}" for name, on in sorted(self.feature_gates.items()))
+        known = sorted(self.feature_gates.keys() - UNKNOWN_GATES.get(program, ()))
+        gates = ",".join(f"{name}={str(self.feature_gates[name]).lower()}" for name in known)
         return {
             **({EMULATED_VERSION: kubernetes_version.rpartition(".")[0]} if self.binary_version else {}),
             **({"feature-gates": gates} if gates else {}),
