@@ -19,6 +19,7 @@ import yaml
 
 from ha_masters.lab.toolchain import Toolchain, ensure, recipe
 from ha_masters.lab.toolchain.tokens import published_tokens
+from tests.components.preflight.host_project import NETWORK as SHARED_VPC
 from tests.components.recording import run_program
 from tests.components.stacks import stack
 from tests.components.test_inventory import SCENARIOS
@@ -86,7 +87,7 @@ class Counted:
 
 
 def program() -> list[tuple[str, Mapping[str, Any]]]:
-    """Type and inputs of all that the program registers in the scenarios of the inventory, and in one with all else."""
+    """Type and inputs of all that the program registers in the scenarios of the inventory, and in two with all else."""
     everything = stack(
         1,
         api={"loadBalancer": "always", "authorizedNetworks": ["198.51.100.0/24"]},
@@ -94,7 +95,18 @@ def program() -> list[tuple[str, Mapping[str, Any]]]:
         masters={"publicAddresses": True},
         pools=[{"name": "web", "zones": ["europe-west1-b"], "size": 1, "spot": True}],
     )
-    runs = [run_program(config) for config in (*SCENARIOS.values(), everything)]
+    key = "projects/keys/locations/europe-west1/keyRings/prod/cryptoKeys/cluster"
+    hardware = {"machineType": "n1-standard-8", "gpus": {"type": "nvidia-tesla-t4"}, "localSsds": 1}
+    in_a_company = stack(
+        1,
+        network=SHARED_VPC,
+        storage={"kmsKey": key},
+        etcd={"backup": {"offsite": {"bucket": "backups", "kmsKey": key}}},
+        logs="cloud-logging",
+        workloadIdentity=True,
+        pools=[{"name": "ml", "zones": ["europe-west1-b"], "size": 1, "networkTags": ["ml"], **hardware}],
+    )
+    runs = [run_program(config) for config in (*SCENARIOS.values(), everything, in_a_company)]
     return [(each.type, each.inputs) for run in runs for each in run.resources.values()]
 
 
@@ -112,7 +124,8 @@ def test_outputs_differ_where_inputs_do_and_nowhere_else(toolchain: Toolchain, n
 
 
 def test_what_the_program_sends_is_the_same_to_both(toolchain: Toolchain) -> None:
-    counted = [Counted.of(toolchain, name, program()) for name in recipe.PROVIDERS]
+    registered = program()
+    counted = [Counted.of(toolchain, name, registered) for name in recipe.PROVIDERS]
     assert [each for each in counted if each.strange or not each.sent <= set(each.compared)] == []
     assert {path: by for each in counted for path, by in each.differing.items() if path in each.sent} == GIVEN
 
