@@ -89,5 +89,5 @@ def test_turning_it_off_opens_the_pods_and_warns_of_the_policy(life):
     life.up(ONE, networkPolicy="off")
     until("the rules are gone", lambda: not any(has_rules(life, each) for each in workers), SERVED_SECONDS)
     assert (reaches(life, "shop"), reaches(life, "other")) == (True, True)
-    assert "are not enforced: default/db." in preview()
+    assert "are not enforced: default/db." in preview(networkPolicy="off")
     assert "default/db restricts ingress of 1 pod: db." in preview(networkPolicy="enforce")
