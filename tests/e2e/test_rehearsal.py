@@ -16,7 +16,7 @@ import pytest
 
 from ha_masters.lab.machines.image.recipe import ContainerImage
 from ha_masters.lab.toolchain import kubernetes
-from ha_masters.node.agent.rehearsal.runner import UNIT, now
+from ha_masters.node.agent.rehearsal.runner import UNIT, measure, now
 from ha_masters.node.contract.bucket_layout import DRILL, SNAPSHOTS
 from ha_masters.node.contract.rehearsal import FAILED, PASSED, Result
 from ha_masters.node.contract.snapshots import VERIFIED_AT
@@ -38,7 +38,7 @@ MASTER, PATCH = vm(ONE[0]), "1.36.4"
 DRILLS = 6
 LONG_AGO = Result(PASSED, "", "m1-b", "2020-01-01T00:00:00Z")
 ENCRYPTED = b"k8s:enc:secretbox:v1:key-"
-OWN_DISK = f"mount -t tmpfs -o size=4G boot /srv; cp -a {paths.STATE}/. /srv; mount --bind /srv {paths.STATE}"
+OWN_DISK = f"d=$(mktemp -d); mount -t tmpfs -o size=4G boot $d; cp -a {paths.STATE}/. $d; mount --bind $d {paths.STATE}"
 """A lab machine's boot disk is this computer's, and a rehearsal is skipped if that is nearly full."""
 
 SAVE = f"""
@@ -57,7 +57,8 @@ def life(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         made.stack.config |= {"upgradeRehearsal": "required", "etcd": {"backup": {"drill": "1d"}}}
         made.up(ONE)
         made.ready(ONE, BOOT_SECONDS)
-        made.inside(MASTER, "sh", "-ec", OWN_DISK)
+        if measure(made.folder).lack(0):
+            made.inside(MASTER, "sh", "-ec", OWN_DISK)
         made.kubectl("create", "secret", "generic", "hidden", "--from-literal=word=xyzzy")
         _upload(made, _snapshot(made))
         yield made
@@ -72,6 +73,7 @@ def test_a_drill_passes_within_its_limits(life: Site) -> None:
     assert "decrypted 1 Secret" in drill["detail"]
     assert sandbox["MemoryMax"].isdigit()
     assert "rehearsal" not in life.inside(MASTER, "ls", paths.STATE).split()
+    assert "rehearsal" not in life.inside(MASTER, "ctr", "--namespace=k8s.io", "snapshots", "list")
     assert told(life.stack)[1]["drill"].startswith("passed")
 
 

@@ -15,7 +15,7 @@ RESERVE_MIB, RESERVE_PERCENT = 512, 15
 """Memory that stays free, whichever is more."""
 
 PROGRAMS_MIB: Final = 1024
-"""The target's images, and the copies of their programs."""
+"""The target's images, packed and unpacked."""
 
 DISK_RESERVE_PERCENT: Final = 17
 """The kubelet evicts pods and deletes images below 15 %."""

@@ -36,6 +36,7 @@ _NO_UNIT = (5,)
 class Runner:
     def __init__(self, site: Site) -> None:
         self._site, self._work = site, under(site.root, f"{paths.STATE}/rehearsal")
+        self._programs = ImagePrograms(site.root, site.commands)
 
     def run(self, present: Machine, target: Machine) -> Result:
         began, snapshot = time.monotonic(), ""
@@ -55,6 +56,7 @@ class Runner:
         """Ends a rehearsal and deletes its files, also those of an earlier agent. Raises MachineError."""
         if self._work.exists():
             self._site.commands.run("systemctl", "stop", UNIT, allow=_NO_UNIT)
+            self._programs.unlink(self._work)
             shutil.rmtree(self._work, ignore_errors=True)
 
     def _rehearse(self, present: Machine, target: Machine, bucket: Bucket, snapshot: str) -> tuple[str, str]:
@@ -102,8 +104,7 @@ class Runner:
             pulls = Pulls(present.egress, site.metadata.token)
             fetch.install(site.root, Artifacts(images=images), download, site.commands, pulls)
         for image, programs in PROGRAMS.items():
-            targets = {name: self._work / name for name in programs}
-            ImagePrograms(site.root, site.commands).copy(target.config.image(image), targets)
+            self._programs.link(target.config.image(image), programs, self._work)
 
 
 def command(work: Path, memory_mib: int) -> list[str]:

@@ -84,7 +84,7 @@ def simulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Simulator]:
 @pytest.fixture
 def master(tmp_path: Path, simulator: Simulator, monkeypatch: pytest.MonkeyPatch) -> Iterator[Master]:
     monkeypatch.setattr(runner, "measure", lambda _: LARGE)
-    monkeypatch.setattr(ImagePrograms, "copy", lambda *_: None)
+    monkeypatch.setattr(ImagePrograms, "link", lambda *_: None)
     simulator.lab.store.clear()
     cloud = Cloud(simulator.url)
     with cloud.metadata.serving():
@@ -147,9 +147,13 @@ def test_a_sandbox_that_is_killed_is_no_verdict_and_leaves_nothing(master: Maste
 
 
 def test_what_an_earlier_agent_left_running_is_ended(master: Master) -> None:
-    master.work.mkdir(parents=True)
+    (master.work / "image-1").mkdir(parents=True)
     master.keeper.look()
-    assert (master.calls, master.work.exists()) == ([f"systemctl stop {runner.UNIT}"], False)
+    assert master.calls == [
+        f"systemctl stop {runner.UNIT}",
+        f"ctr --namespace k8s.io images unmount --rm {paths.STATE}/rehearsal/image-1",
+    ]
+    assert not master.work.exists()
 
 
 def test_a_due_drill_runs_once_even_if_its_result_cannot_be_written_at_first(master: Master) -> None:

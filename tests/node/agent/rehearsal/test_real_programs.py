@@ -97,11 +97,11 @@ def _fill(world: World, client: ApiserverClient) -> None:
 def test_a_snapshot_is_read_and_a_bad_flag_and_a_lost_key_are_found(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def link(_: ImagePrograms, __: str, targets: dict[str, Path]) -> None:
-        for name, target in targets.items():
-            target.symlink_to(ensure("kubernetes" if name == apiserver.POD else "etcd") / name)
+    def link(_: ImagePrograms, __: str, names: tuple[str, ...], folder: Path) -> None:
+        for name in names:
+            (folder / name).symlink_to(ensure("kubernetes" if name == apiserver.POD else "etcd") / name)
 
-    monkeypatch.setattr(ImagePrograms, "copy", link)
+    monkeypatch.setattr(ImagePrograms, "link", link)
     monkeypatch.setattr(runner, "measure", lambda _: Room(8000, 5000, 20_000, 14_000))
     world.ask_for("m1-b")
     replica = world.replica("m1-b")
