@@ -263,7 +263,7 @@ def run_program(
     cloud.state, cloud.preview = state, preview
     recorder = _Recorder(cloud, failing)
     ROOT.set(None)  # Each run has a stack of its own.
-    asyncio.set_event_loop(asyncio.new_event_loop())
+    _replace_event_loop()
     mocks.set_mocks(recorder.mocks, project=project, stack="test", preview=preview, monitor=recorder)
     SETTINGS.root_directory = str(PROGRAM.parent)
     SETTINGS.callbacks = mock.Mock()  # The engine's calls of hooks, which mocks have none of.
@@ -311,6 +311,17 @@ def run_program(
     hooks = [call.args[0] for call in SETTINGS.callbacks.register_resource_hook.call_args_list]
     resources = {each.name: each for each in registered}
     return Run(resources, values, recorder.state, {hook.name: hook.callback for hook in hooks})
+
+
+_loops: list[asyncio.AbstractEventLoop] = []
+
+
+def _replace_event_loop() -> None:
+    """Closes the last run's, whose threads would otherwise stay. Until then, a test may await that run's outputs."""
+    if _loops:
+        _loops.pop().close()
+    _loops.append(asyncio.new_event_loop())
+    asyncio.set_event_loop(_loops[0])
 
 
 async def _what_can_be(program: Callable[[], object]) -> None:
