@@ -141,7 +141,7 @@ cis: ## Runs the checks of the CIS benchmark on the machines of the running lab,
 	@$(PYTHON) -m tests.cis
 
 .PHONY: live
-live: toolchain machines ## Tests interrupted updates, faults and repairs on live machines (half an hour)
+live: toolchain machines ## Tests interrupted updates, faults and repairs on live machines (hours)
 	@$(PYTHON) -m pytest -q -s -n 0 -m live tests/e2e tests/lab tests/node/agent tests/control_plane
 
 .PHONY: oldest

@@ -93,7 +93,7 @@ def test_writes_succeed_during_drills(life: Site) -> None:
     during = [each for each in writes if any(start <= each.start <= end for start, end in spans)]
     without = [each for each in writes if each not in during]
     life.tell(
-        f"99th percentile of writes: {_p99(during) * 1000:.0f} ms during {DRILLS} drills, {_p99(without) * 1000:.0f} ms without "
+        f"99th percentile of writes: {_p99(during) * 1000:.0f} ms during drills, {_p99(without) * 1000:.0f} ms without "
         f"({len(during)} and {len(without)} requests): {_p99(during) / _p99(without):.2f} times; aim: at most 2"
     )
     assert len(acknowledged(during)) == len(during)
