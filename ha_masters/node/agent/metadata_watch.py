@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Protocol
 
+from ha_masters.node.agent.etcd import flags
 from ha_masters.node.agent.kubernetes.local_apiserver import LocalHost
 from ha_masters.node.agent.kubernetes.release_order import first
 from ha_masters.node.agent.loop import Agent
@@ -66,7 +67,7 @@ def watch(
                 return
             machine = site.machine(document)
             if newest == etag:
-                if behind and agent.applied(machine):
+                if behind and agent.applied(machine) and _etcd_may_restart(agent, machine):
                     configure(site, machine, attributes)
                     agent.reconfigure(machine)
                 elif renew(site, machine, attributes):
@@ -83,6 +84,14 @@ def watch(
             say(complaint)
             agent.complain(complaint)
             backoff.wait()
+
+
+def _etcd_may_restart(agent: Agent, machine: Machine) -> bool:
+    """A kubelet of another minor may compute other UIDs for the static pods, and then recreates them, etcd's too. The master
+    before may have passed its gate just before that happened to it.
+    """
+    look = agent.look
+    return flags.may_restart(machine.replica, look.status.etcd if look else None)
 
 
 def _follow(site: Site, machine: Machine, attributes: dict[str, Any]) -> None:

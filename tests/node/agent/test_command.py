@@ -16,6 +16,7 @@ from ha_masters.node.agent import command
 from ha_masters.node.agent.kubernetes.local_apiserver import LocalHost
 from ha_masters.node.agent.loop import Agent
 from ha_masters.node.agent.relay import Relay
+from ha_masters.node.agent.series import Look
 from ha_masters.node.bootstrap import every_machine
 from ha_masters.node.contract import bucket_layout
 from ha_masters.node.contract.metadata import Machine
@@ -26,6 +27,7 @@ from ha_masters.node.host.files import under
 from ha_masters.node.host.looking import again_and_again
 from ha_masters.node.host.metadata_server import Metadata
 from ha_masters.node.host.web import WebError
+from tests.components.present.masters import status
 from tests.node.bootstrap.site import KUBELET, Cloud, Programs, a_root, artifacts
 from tests.node.manifests.test_manifests import PLAIN
 
@@ -111,7 +113,7 @@ def test_a_call_that_failed_once_is_no_reason_for_long(
     _wait("it is no reason any more", lambda: "503" not in _reason(cloud))
 
 
-def test_a_kubelet_of_another_minor_waits_for_its_api_server(
+def test_a_kubelet_of_another_minor_waits_for_its_api_server_and_for_the_other_members(
     root: Path, cloud: Cloud, monkeypatch: pytest.MonkeyPatch, told: command.Told
 ) -> None:
     programs, asked, applied = Programs(root), threading.Event(), threading.Event()
@@ -122,6 +124,7 @@ def test_a_kubelet_of_another_minor_waits_for_its_api_server(
 
     monkeypatch.setattr(command, "LocalCommands", lambda: programs)
     monkeypatch.setattr(Agent, "applied", pods_run)
+    monkeypatch.setattr(Agent, "look", Look(status("m1-b", "m1-b m2-c! m3-d"), 0, 3, 1800))
     monkeypatch.setattr(LocalHost, "apiserver_version", lambda *_: "1.36.3")
     threading.Thread(target=command.run, args=(root, told), daemon=True).start()
     _wait("it reports", lambda: cloud.bucket.read("status/m1-b.json") is not None)
@@ -137,6 +140,11 @@ def test_a_kubelet_of_another_minor_waits_for_its_api_server(
     assert (kubelet.read_bytes(), its_config.read_text()) == (KUBELET, former)
     assert "systemctl restart kubelet.service" not in programs.taken()
     applied.set()
+    for _ in range(2):  # A whole round lies between the two.
+        asked.clear()
+        assert asked.wait(60), "waited 60 s until the watch looks again"
+    assert kubelet.read_bytes() == KUBELET
+    monkeypatch.setattr(Agent, "look", Look(status("m1-b", "m1-b m2-c m3-d"), 0, 3, 1800))
     _wait("the kubelet follows", lambda: "systemctl restart kubelet.service" in programs.calls)
     assert kubelet.read_bytes() == later
     assert json.loads(its_config.read_text())["maxPods"] == 30

@@ -14,8 +14,7 @@ from ha_masters.node.planner.quorum import keeps_quorum_without
 def follow(pods: Pods, machine: Machine, view: EtcdView | None) -> bool:
     """Returns whether etcd's pod has the configured flags, or there is no pod.
 
-    New flags restart etcd, so they wait until the others can do without it. With one or two healthy members they never can.
-    Then etcd is down while the process restarts, and the gates make the other machine wait.
+    New flags restart etcd, so they wait until it `may_restart`.
 
     Raises OSError if the pod can't be changed: `quota.NoRoomError` while the filesystem is too small for a larger quota.
     """
@@ -25,11 +24,20 @@ def follow(pods: Pods, machine: Machine, view: EtcdView | None) -> bool:
     sizes = disk.sizes(pods.root)
     if sizes and (reason := quota.lacks_room(machine.config, etcd.quota_bytes(pod), *sizes)):
         raise quota.NoRoomError(reason)
-    members = view.members if view else ()
-    voters = [each for each in members if each.role == "voter"]
-    alone = [each.name for each in voters] == [machine.replica]
-    two = len(voters) == 2 and all(each.healthy for each in voters)
-    if not (alone or two or not members or keeps_quorum_without(members, machine.replica)):
+    if not may_restart(machine.replica, view):
         return False
     pods.place(wanted)
     return True
+
+
+def may_restart(replica: str, view: EtcdView | None) -> bool:
+    """Returns whether the other members can do without this one.
+
+    With one or two healthy members they never can. Then etcd is down while the process restarts, and the gates make the
+    other machine wait.
+    """
+    members = view.members if view else ()
+    voters = [each for each in members if each.role == "voter"]
+    alone = [each.name for each in voters] == [replica]
+    two = len(voters) == 2 and all(each.healthy for each in voters)
+    return alone or two or not members or keeps_quorum_without(members, replica)

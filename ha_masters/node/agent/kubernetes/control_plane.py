@@ -109,7 +109,10 @@ class ControlPlane:
         if missing or silent or not self.ready:
             return
         if under(self._root, paths.KUBELET_BEHIND).exists():
-            self.trouble = f"the kubelet follows {APISERVER} to {machine.config.kubernetes_version}"
+            version = machine.config.kubernetes_version
+            self.trouble = (
+                f"the kubelet follows {APISERVER} to {version}, once etcd can do without this member"
+            )
             return
         self.running_hash = machine.config_hash
 
