@@ -119,7 +119,7 @@ etcd.electionTimeoutMs: Raise it if VMs or disks pause
 etcd.separateEvents: Runs a [separate etcd for events](../guides/events.md)
 etcd.backup.interval: Time between snapshots
 etcd.backup.retention: How long they are kept, in whole days
-etcd.backup.drill: {means: "Time between [restore drills](../guides/rehearsals.md): 1h to 30d, or `off`", type: duration, default: "`off`"}
+etcd.backup.drill: {means: "Time between [restore drills](../guides/rehearsals.md), or `off`", type: duration, default: "`off`"}
 etcd.backup.keep.hourly: "Hourly snapshots to keep. With `keep`, `retention` applies only to disk snapshots"
 etcd.backup.keep.daily: Daily snapshots to keep
 etcd.backup.keep.weekly: Weekly snapshots to keep
@@ -179,7 +179,7 @@ pools[].maxSurge: {means: Extra workers per zone during a rollout, change: No re
 pools[].maxUnavailable: {means: Missing workers per zone during a rollout, change: No restart}
 pools[].drainTimeout: {means: A longer drain fails the update. 1m to 60m, change: No restart}
 pools[].protectWorkloads: {means: Stops a rollout if evicted pods can't run elsewhere, change: No restart}
-pools[].repairAfter: {means: "With `size`, replaces a node that is NotReady for this long. 5m to 1d, or `off`", change: No restart}
+pools[].repairAfter: {means: "With `size`, replaces a node that is NotReady for this long, unless it is `off`", change: No restart}
 pools[].kubelet: {means: "[Kubelet settings](../guides/node-settings.md#kubelet-settings)", change: *replaced}
 pools[].reservations:
   means: Whether [system reservations](../guides/node-settings.md#system-reservations) grow with the machine type
