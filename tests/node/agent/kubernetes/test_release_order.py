@@ -94,7 +94,9 @@ def test_no_gate_opens_before_the_kubelet_has_followed(tmp_path: Path) -> None:
     host.catch_up(APISERVER, *CLIENTS)
     plane.settle(of("1.37.2"), True, draining=False, now=1)
     assert (plane.applied_hash, plane.running_hash) == (of("1.37.2").config_hash, "")
-    assert plane.trouble.startswith("the kubelet follows kube-apiserver to 1.37.2, once etcd")
+    assert (
+        plane.trouble == "the kubelet follows kube-apiserver to 1.37.2, once etcd can do without this member"
+    )
     behind.unlink()
     plane.settle(of("1.37.2"), True, draining=False, now=2)
     assert (plane.running_hash, plane.trouble) == (of("1.37.2").config_hash, "")
