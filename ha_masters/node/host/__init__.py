@@ -15,7 +15,7 @@ lock.py             waiting for a lock
 commands.py         programs, run with a deadline
 disk.py, filesystem.py  the data disk: found, formatted if blank, mounted, grown
 fetch.py, archives.py  pinned binaries, archives and images from the mirror
-image_programs.py   static programs, copied out of images
+image_programs.py   static programs, copied or linked out of images
 pulls.py            images from registries, with the VM's token for Google's
 egress.py           registry mirrors and the proxy, for containerd and APT
 units.py            systemd, containerd, packages, the guest agent

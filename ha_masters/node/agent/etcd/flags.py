@@ -31,10 +31,10 @@ def follow(pods: Pods, machine: Machine, view: EtcdView | None) -> bool:
 
 
 def may_restart(replica: str, view: EtcdView | None) -> bool:
-    """Returns whether the other members can do without this one.
+    """Returns whether this member may restart now: if the others keep their quorum, or if waiting can't help.
 
-    With one or two healthy members they never can. Then etcd is down while the process restarts, and the gates make the
-    other machine wait.
+    With one or two healthy members it can't. Then etcd is down while the process restarts, and the gates make the other
+    machine wait.
     """
     members = view.members if view else ()
     voters = [each for each in members if each.role == "voter"]
