@@ -10,7 +10,7 @@ from ha_masters.google.balancer import Balancer, aimed_at
 from ha_masters.google.machine import Machine, Place, alteration
 from ha_masters.google.moments import moment
 from ha_masters.google.operations import absence
-from ha_masters.google.references import last_name
+from ha_masters.google.references import last_name, resource_path
 from ha_masters.google.side_by_side import side_by_side
 from ha_masters.google.transport import Google
 from ha_masters.google.volumes import LABEL, VolumeDisk, of_cluster
@@ -100,7 +100,7 @@ class Compute:
 
     def group_members(self, group: str) -> list[str]:
         """Returns the names of the instances in a group."""
-        url = self._google.url("compute", f"{group.partition('/compute/v1/')[2]}/listInstances")
+        url = self._google.url("compute", f"{resource_path(group)}/listInstances")
         return [last_name(row["instance"]) for row in self._google.items(url, body={"instanceState": "ALL"})]
 
     def group_health(self, service: str, group: str) -> dict[str, str]:

@@ -10,6 +10,7 @@ from typing import Any
 import requests
 
 from ha_masters.google.compute import Compute
+from ha_masters.google.references import resource_path
 from ha_masters.google.side_by_side import Outcome, side_by_side
 from ha_masters.google.transport import READ_DEADLINE_SECONDS
 
@@ -37,7 +38,7 @@ def zonal_paths(resources: Iterable[Mapping[str, Any]]) -> dict[str, str]:
     for each in resources:
         link = (each.get("outputs") or {}).get("selfLink")
         if str(each.get("type")).startswith("gcp:compute/") and isinstance(link, str) and "/zones/" in link:
-            path = link[link.find("projects/") :]
+            path = resource_path(link)
             found.setdefault(path.split("/")[3], path)
     return found
 

@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ha_masters.config.resource_names import MARK
-from ha_masters.google.references import last_name
+from ha_masters.google.references import last_name, resource_path
 from ha_masters.node.contract import metadata as attributes
 from ha_masters.node.contract.egress import Egress
 from ha_masters.state.facts import KnownMaster
@@ -72,7 +72,7 @@ def _master(outputs: Outputs, ready: Mapping[Any, Outputs]) -> KnownMaster | Non
         cluster=metadata.get(attributes.CLUSTER_NAME, ""),
         project=outputs.get("project") or "",
         machine_type=last_name(outputs.get("machineType")),
-        image=image[image.find("projects/") :] if "projects/" in image else "",
+        image=resource_path(image),
         boot_disk_type=last_name(boot.get("type")),
         boot_disk_gb=int(boot.get("size") or 0),
         address=interface.get("networkIp") or "",

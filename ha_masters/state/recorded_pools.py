@@ -10,7 +10,7 @@ from typing import Any
 
 from ha_masters.config.attached import GpuSpec
 from ha_masters.config.resource_names import Names
-from ha_masters.google.references import last_name
+from ha_masters.google.references import last_name, resource_path
 from ha_masters.node.contract import metadata, ports
 from ha_masters.node.contract.authorities import KUBELET_SERVING, Authorities
 from ha_masters.node.contract.fields import FormatError
@@ -95,7 +95,7 @@ def _pool(
         max_surge=int(asked.get("maxSurge", 1)),
         max_unavailable=int(asked.get("maxUnavailable", 0)),
         drain_timeout_seconds=int(asked.get("drainTimeoutSeconds", 600)),
-        image=image[image.find("projects/") :] if "projects/" in image else "",
+        image=resource_path(image),
         boot_disk_type=last_name(boot.get("diskType")),
         boot_disk_gb=int(boot.get("diskSizeGb") or 0),
         spot=asked.get("spot"),

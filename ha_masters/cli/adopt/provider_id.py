@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ha_masters.config.resource_names import MARK
-from ha_masters.google.references import last_name
+from ha_masters.google.references import last_name, resource_path
 
 Inputs = Mapping[str, Any]
 Doc = Mapping[str, Any]
@@ -73,8 +73,8 @@ def _target(doc: Doc) -> str | None:
 
 
 def _machine(link: str) -> str | None:
-    start = link.find("projects/")
-    return link[start:] if start >= 0 and "/instances/" in link else None
+    path = resource_path(link)
+    return path if "/instances/" in path else None
 
 
 def _nat(inputs: Inputs, project: str) -> ProviderId:
