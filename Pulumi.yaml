@@ -107,7 +107,7 @@ config:
     description: >-
       Workers, see docs/guides/pools.md: name, zones, and size, or min and max, in each zone; optionally machineType
       (e2-standard-4), image (the masters'), bootDiskType, bootDiskSizeGb (50), labels, taints (key, value, effect), spot (false),
-      maxSurge (1), maxUnavailable (0), drainTimeout (10m), protectWorkloads (true), repairAfter (10m),
+      maxSurge (1), maxUnavailable (0), drainTimeout (10m), protectWorkloads (true), repairAfter (10m; off with localSsds),
       kubelet, reservations (scaled), sysctls, startupScript, networkTags, gpus (type, count), localSsds (0)
   security:
     type: object

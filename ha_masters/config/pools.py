@@ -180,6 +180,8 @@ def _pool(item: Section, region: str | None, masters: MastersSpec, older: bool) 
         image=found.image or masters.image,
         boot_disk_type=found.boot_disk_type or families.boot_disk(found.machine_type),
     )
+    if pool.local_ssds and item.raw("repairAfter") is None:  # A repair would delete the data on them.
+        pool = replace(pool, repair_after_seconds=0)
     if item.ok("maxSurge", "maxUnavailable") and not pool.max_surge + pool.max_unavailable:
         key = "maxUnavailable" if "maxUnavailable" in item.values else "maxSurge"
         refused = Refused(

@@ -179,7 +179,7 @@ pools[].maxSurge: {means: Extra workers per zone during a rollout, change: No re
 pools[].maxUnavailable: {means: Missing workers per zone during a rollout, change: No restart}
 pools[].drainTimeout: {means: A longer drain fails the update. 1m to 60m, change: No restart}
 pools[].protectWorkloads: {means: Stops a rollout if evicted pods can't run elsewhere, change: No restart}
-pools[].repairAfter: {means: "With `size`, replaces a node that is NotReady for this long, unless it is `off`", change: No restart}
+pools[].repairAfter: {means: "With `size`, replaces a node that is NotReady for this long, unless it is `off`. With `localSsds`, the default is `off`", change: No restart}
 pools[].kubelet: {means: "[Kubelet settings](../guides/node-settings.md#kubelet-settings)", change: *replaced}
 pools[].reservations:
   means: Whether [system reservations](../guides/node-settings.md#system-reservations) grow with the machine type

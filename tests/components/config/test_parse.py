@@ -834,3 +834,9 @@ def test_a_checksum_may_have_capitals() -> None:
 )
 def test_metrics_are_switched_as_pulumi_hands_that_on(written: object, runs: bool) -> None:
     assert parsed(pools=POOLS, metricsServer=written).metrics_server is runs
+
+
+@pytest.mark.parametrize(("given", "seconds"), [({}, 0), ({"repairAfter": "10m"}, 600)])
+def test_a_pool_with_local_ssds_is_only_repaired_on_request(given: dict[str, str], seconds: int) -> None:
+    pool = {"name": "db", "zones": ["europe-west1-b"], "size": 1, "machineType": "n2-standard-4"}
+    assert parsed(pools=[{**pool, "localSsds": 1, **given}]).pools[0].repair_after_seconds == seconds

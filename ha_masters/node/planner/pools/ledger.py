@@ -47,7 +47,10 @@ class Ledger:
     - `unready`: since when a machine has had no Ready node, by name.
     - `repairing`: the machine that is being replaced because of that, or empty.
     - `repairs`: when the repairs of the last day began.
-    - `outage`: when many nodes were last unready at once.
+    - `outage`: when many nodes of the cluster were last unready at once.
+    - `outages`: the same for single pools and zones, by `pool NAME` or `zone NAME`.
+    - `replaced`: repaired machines whose successor hasn't been Ready yet, each with the machines that its group had when the
+      repair began. Every other machine of that group is a successor.
     """
 
     waits: Mapping[str, Wait] = field(default_factory=dict)
@@ -56,6 +59,8 @@ class Ledger:
     repairing: str = ""
     repairs: tuple[int, ...] = ()
     outage: int = 0
+    outages: Mapping[str, int] = field(default_factory=dict)
+    replaced: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
 
     def to_json(self) -> str:
         waits = [
@@ -76,6 +81,8 @@ class Ledger:
                 "repairing": self.repairing,
                 "repairs": self.repairs,
                 "outage": self.outage,
+                "outages": [{"name": name, "since": since} for name, since in self.outages.items()],
+                "replaced": [{"name": name, "group": group} for name, group in self.replaced.items()],
             }
         )
 
@@ -92,6 +99,8 @@ class Ledger:
             said.text("repairing"),
             said.numbers("repairs"),
             said.number("outage"),
+            _times(said, "outages"),
+            {each.text("name"): each.texts("group") for each in said.objects("replaced")},
         )
 
 

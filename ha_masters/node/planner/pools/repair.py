@@ -1,11 +1,13 @@
 """Chooses the machine to replace because its node stays NotReady or never joins.
 
-Many unready nodes at once point to the network, the masters or a zone. New machines wouldn't help, and deleting the old ones
-would end pods that still run. So nothing is repaired then, nor for `repairAfter` afterwards, while nodes come back.
+Many unready nodes at once, in the cluster, a pool or a zone, point to a common cause. New machines wouldn't help, and
+deleting the old ones would end pods that still run. So nothing is repaired there, nor for `repairAfter` afterwards, while
+nodes come back. A fault may also spread slowly, so a pool loses no second node before the first one's successor is Ready.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
@@ -19,60 +21,78 @@ LEAST_A_DAY, SHARE_A_DAY = 3, 0.1
 """The daily limit is this share of all workers, but at least this number."""
 
 MANY_SHARE: Final = 0.2
-"""More than this share of all workers, and more than one, are many."""
+"""More than this share of the workers of the cluster, a pool or a zone, and more than one, are many."""
 
 BOOT_SECONDS: Final = 180
 """A machine doesn't count towards many before it has been unready this long, or for half of `repairAfter`."""
 
 RENEW_SECONDS: Final = 30
 
+_CLUSTER: Final = "cluster"
+
 
 def next_repairs(places: Sequence[Place], seen: Seen, now: float) -> Ledger:
     """Returns the ledger with this round's unready machines, and with the one that is repaired."""
     before, time = seen.ledger, int(now)
     unready = [(at, each) for at in places for each in at.live if not each.problem and not at.ready(each)]
-    since = {name: when for name, when in before.unready.items() if name.rpartition("-")[0] in seen.unseen}
-    since |= {machine.name: before.unready.get(machine.name, time) for _, machine in unready}
-    lasting = len(since) - sum(now - since[each.name] < _boot_seconds(at) for at, each in unready)
-    many = lasting > max(1, MANY_SHARE * _workers(places))
+    since = {name: when for name, when in before.unready.items() if _group(name) in seen.unseen}
+    lasting = Counter({_CLUSTER: len(since)})
+    for place, machine in unready:
+        since[machine.name] = before.unready.get(machine.name, time)
+        if now - since[machine.name] >= _boot_seconds(place):
+            lasting.update(_scopes(place))
+    many = {scope for scope, count in lasting.items() if count > max(1, MANY_SHARE * _workers(places, scope))}
+    outages = {scope: when for scope, when in _outages(before).items() if now - when < 2 * DAY_SECONDS}
+    outages |= {scope: time for scope in many if now - outages.get(scope, 0) >= RENEW_SECONDS}
     ledger = replace(
         before,
         unready=since,
         repairs=tuple(when for when in before.repairs if now - when < DAY_SECONDS),
-        outage=time if many and now - before.outage >= RENEW_SECONDS else before.outage,
+        outage=outages.get(_CLUSTER, 0),
+        outages={scope: when for scope, when in outages.items() if scope != _CLUSTER},
+        replaced={name: group for name, group in before.replaced.items() if _awaited(name, places, seen)},
         repairing="",
     )
-    if many:
-        return ledger
-    due = [
-        machine.name
+    due = {
+        machine.name: place
         for place, machine in unready
-        if _repairs(place) and machine.runs and now - since[machine.name] >= place.pool.repair_after_seconds
-    ]
+        if _repairs(place)
+        and machine.runs
+        and now - since[machine.name] >= place.pool.repair_after_seconds
+        and many.isdisjoint(_scopes(place))
+    }
     deleting = any(
         each.name == before.repairing and each.leaves for at in places for each in at.group.machines
     )
-    if before.repairing in due or deleting or before.repairing.rpartition("-")[0] in seen.unseen:
+    if before.repairing in due or deleting or _group(before.repairing) in seen.unseen:
         return replace(ledger, repairing=before.repairing)
-    allowed = {at.zone.group for at in places if not no_repair(at, places, ledger, now)}
-    due = [name for name in due if name.rpartition("-")[0] in allowed]
-    if not due:
+    allowed = [name for name, place in due.items() if not no_repair(place, places, ledger, now, name)]
+    if not allowed:
         return ledger
-    return replace(
-        ledger, repairing=min(due, key=lambda name: (since[name], name)), repairs=(*ledger.repairs, time)
-    )
+    name = min(allowed, key=lambda name: (since[name], name))
+    if not _predecessor(due[name], ledger):
+        group = tuple(each.name for each in due[name].group.machines)
+        ledger = replace(ledger, replaced={**ledger.replaced, name: group})
+    return replace(ledger, repairing=name, repairs=(*ledger.repairs, time))
 
 
-def no_repair(place: Place, places: Sequence[Place], ledger: Ledger, now: float) -> str:
-    """Returns why no further repair begins in this zone, as a clause; empty if one would."""
+def no_repair(place: Place, places: Sequence[Place], ledger: Ledger, now: float, machine: str = "") -> str:
+    """Returns why no repair of the machine begins in this zone, as a clause; empty if one would."""
     if place.zone.most is not None:
         return "the pool is autoscaled, and cluster-autoscaler removes unready nodes"
     if not place.pool.repair_after_seconds:
         return "repairAfter is off"
     if place.between:
         return "the last update was interrupted"
-    if ledger.outage and now - ledger.outage < place.pool.repair_after_seconds + RENEW_SECONDS:
-        return "too many nodes are unready at once, or were until recently"
+    outages = _outages(ledger)
+    for scope in _scopes(place):
+        if outages.get(scope) and now - outages[scope] < place.pool.repair_after_seconds + RENEW_SECONDS:
+            where = "" if scope == _CLUSTER else f" in the {scope}"
+            return f"too many nodes are unready at once{where}, or were until recently"
+    first = _predecessor(place, ledger)
+    # A successor that was never Ready has run no workload, and replacing it may be all that the pool needs.
+    if first and not (_group(machine) == _group(first) and machine not in ledger.replaced[first]):
+        return f"the replacement of {first} is not Ready yet"
     limit = max(LEAST_A_DAY, int(SHARE_A_DAY * _workers(places)))
     return f"the limit of {limit} repairs in 24 hours is reached" if len(ledger.repairs) >= limit else ""
 
@@ -93,5 +113,37 @@ def _boot_seconds(place: Place) -> float:
     return min(BOOT_SECONDS, place.pool.repair_after_seconds / 2 or BOOT_SECONDS)
 
 
-def _workers(places: Sequence[Place]) -> int:
-    return sum(len(place.live) for place in places)
+def _awaited(name: str, places: Sequence[Place], seen: Seen) -> bool:
+    """Returns whether the repaired machine still needs a successor that is Ready."""
+    place = next((each for each in places if each.zone.group == _group(name)), None)
+    if place is None:
+        return _group(name) in seen.unseen
+    successors = [each for each in place.live if each.name not in seen.ledger.replaced[name]]
+    if any(map(place.ready, successors)):
+        return False
+    if any(each.name == name for each in place.live):  # The repair is under way, or was cancelled.
+        return name == seen.ledger.repairing
+    return len(place.live) - len(successors) < place.zone.size
+
+
+def _predecessor(place: Place, ledger: Ledger) -> str:
+    """Returns the repaired machine of the same pool whose successor is awaited; empty if there is none."""
+    groups = {zone.group for zone in place.pool.zones}
+    return next((name for name in ledger.replaced if _group(name) in groups), "")
+
+
+def _scopes(place: Place) -> tuple[str, ...]:
+    """Returns what the zone's nodes may have a fault in common with."""
+    return _CLUSTER, f"pool {place.pool.name}", f"zone {place.zone.zone}"
+
+
+def _outages(ledger: Ledger) -> dict[str, int]:
+    return {_CLUSTER: ledger.outage, **ledger.outages}
+
+
+def _group(machine: str) -> str:
+    return machine.rpartition("-")[0]
+
+
+def _workers(places: Sequence[Place], scope: str = _CLUSTER) -> int:
+    return sum(len(place.live) for place in places if scope in _scopes(place))

@@ -87,7 +87,7 @@ def view(place: Place, intent: Intent, places: Sequence[Place], ledger: Ledger, 
             UnreadyNode(name, max(0, int(now) - since), name in place.seen.nodes)
             for since, name in unready[:MOST_LISTED]
         ),
-        no_repair(place, places, ledger, now) if unready and not repaired else "",
+        no_repair(place, places, ledger, now, unready[0][1]) if unready and not repaired else "",
         place.no_capacity,
         intent.stopped,
     )

@@ -104,3 +104,52 @@ def test_the_status_is_bounded_and_can_be_read_back():
     rollout.run(AFTER)
     assert len(rollout.zone.unready) == len(rollout.keeper.view.blocked) * MOST_LISTED
     assert ZoneView.read(Reported(rollout.zone.to_fields())) == rollout.zone
+
+
+def beside_many(*pools, zones="bcd"):
+    """Returns 21 healthy workers beside pools of one node in each zone, and the nodes of those."""
+    rollout = Rollout(7, zones="bcd", repair_after_seconds=AFTER, forgetful=True)
+    for name in pools:
+        rollout.add(name, 1, rollout.cluster.template(name), zones, repair_after_seconds=AFTER)
+    return rollout, sorted(rollout.cluster.nodes.keys() - set(rollout.old))
+
+
+@pytest.mark.parametrize(
+    ("pools", "zones", "scope"), [(["db"], "bcd", "pool db"), (["db", "queue"], "f", "zone europe-west1-f")]
+)
+def test_a_fault_of_one_pool_or_zone_is_not_repaired(pools, zones, scope):
+    rollout, nodes = beside_many(*pools, zones=zones)
+    for name in nodes:
+        rollout.cluster.vms[name].frozen = True
+    rollout.run(3 * AFTER)
+    assert (rollout.cluster.deleted, rollout.cluster.cordoned()) == ([], [])
+    assert f"in the {scope}," in rollout.keeper.view.zone("db", f"europe-west1-{zones[0]}").no_repair
+
+
+def test_an_outage_of_one_pool_does_not_pause_repairs_of_another():
+    rollout, nodes = beside_many("db")
+    for name in (*nodes[1:], rollout.old[0]):
+        rollout.cluster.vms[name].frozen = True
+    rollout.run(3 * AFTER)
+    assert rollout.cluster.deleted == rollout.old[:1]
+
+
+def test_no_second_node_of_a_pool_is_deleted_before_the_first_successor_is_ready():
+    rollout = frozen(20, 2, forgetful=True)
+    rollout.cluster.template("old", joins=False)
+    rollout.run(2 * AFTER + TIMEOUT)
+    assert set(rollout.cluster.deleted) & set(rollout.old) == {rollout.old[0]}
+    assert rollout.zone.no_repair == f"the replacement of {rollout.old[0]} is not Ready yet"
+    rollout.cluster.template("old")
+    rollout.finish()
+    assert set(rollout.cluster.deleted) & set(rollout.old) == set(rollout.old[:2])
+
+
+def test_a_repair_that_needs_no_successor_does_not_block_the_next():
+    rollout = frozen(20, 2)
+    rollout.cluster.template("old", joins=False)
+    rollout.run(AFTER + TIMEOUT + 30)
+    assert rollout.cluster.deleted == rollout.old[:1]
+    rollout.change(size=19)
+    rollout.run(2 * TIMEOUT)
+    assert set(rollout.cluster.deleted) & set(rollout.old) == set(rollout.old[:2])
