@@ -111,6 +111,10 @@ def _needed(permission: str, config: StackConfig) -> bool:
         return False
     if permission == "compute.regionOperations.list":  # Only the API's gap isn't measured then.
         return False
+    if permission == "compute.instances.getSerialPortOutput":  # Only a gate's error lacks its cause then.
+        return False
+    if permission == "compute.instances.startWithEncryptionKey":
+        return bool(config.storage.kms_key)
     if permission == "compute.snapshotSettings.get":
         return config.storage.regional
     if permission.startswith("dns."):

@@ -169,3 +169,7 @@ includedPermissions:
 - compute.acceleratorTypes.get
 # For `storage`: where the project stores snapshots by default.
 - compute.snapshotSettings.get
+# For `storage.kmsKey`: the provider starts a VM with encrypted disks by this method.
+- compute.instances.startWithEncryptionKey
+# For the cause of an overdue VM, which a gate quotes from its serial console.
+- compute.instances.getSerialPortOutput
