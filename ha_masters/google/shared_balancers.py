@@ -11,7 +11,7 @@ from typing import Any
 
 from ha_masters.google.balancer import Balancer
 from ha_masters.google.compute import Compute
-from ha_masters.google.references import last_name
+from ha_masters.google.references import last_name, resource_path
 
 
 def balancers(compute: Compute, project: str, network_project: str, tag: str) -> list[Balancer]:
@@ -29,7 +29,7 @@ def balancers(compute: Compute, project: str, network_project: str, tag: str) ->
 
 def _backends(compute: Compute, rule: Mapping[str, Any]) -> Iterator[str]:
     """Yields the names of the instances behind a forwarding rule."""
-    path = str(rule.get("backendService") or rule.get("target")).partition("/compute/v1/")[2]
+    path = resource_path(rule.get("backendService") or rule.get("target"))
     if "/targetPools/" in path:
         yield from map(last_name, (compute.document(path) or {}).get("instances") or ())
     elif "/backendServices/" in path:

@@ -9,6 +9,7 @@ import pytest
 from ha_masters.google.compute import Compute
 from ha_masters.google.provider_config import ProviderConfig
 from ha_masters.google.references import resource_path
+from ha_masters.google.shared_balancers import balancers
 from ha_masters.google.transport import Google
 from tests.http_server import HttpServer, Quiet
 
@@ -53,3 +54,21 @@ def compute(request):
 def test_a_group_is_read_by_its_link(compute):
     client, link, _ = compute
     assert client.group_members(link + GROUP) == ["w"]
+
+
+def test_a_load_balancer_in_a_shared_vpc_is_followed_to_its_workers(compute):
+    client, link, replies = compute
+    service = "projects/p/regions/europe-west1/backendServices/s"
+    rule = {
+        "name": "r",
+        "backendService": link + service,
+        "description": '{"kubernetes.io/service-name":"default/web"}',
+    }
+    worker = {"name": "w", "tags": {"items": ["dev-worker"]}}
+    replies |= {
+        "projects/host/global/firewalls": {},
+        "projects/p/aggregated/instances": {"items": {"zone": {"instances": [worker]}}},
+        "projects/p/aggregated/forwardingRules": {"items": {"region": {"forwardingRules": [rule]}}},
+        service: {"backends": [{"group": link + GROUP}]},
+    }
+    assert [each.service for each in balancers(client, "p", "host", "dev-worker")] == ["default/web"]
