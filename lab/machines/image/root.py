@@ -35,9 +35,11 @@ class ImageUnavailableError(Exception):
     """What failed while an image was built, and what it said."""
 
 
-def make(root: Path, packages: Iterable[str], files: Mapping[str, str], off: Iterable[str] = ()) -> None:
+def make(
+    root: Path, packages: Iterable[str], files: Mapping[str, str], off: Iterable[str] = (), suite: str = SUITE
+) -> None:
     """Raises ImageUnavailableError. `files` and `off` are what this image has besides, texts by their paths, and units."""
-    run("debootstrap", "--variant=minbase", f"--include={','.join(packages)}", SUITE, str(root))
+    run("debootstrap", "--variant=minbase", f"--include={','.join(packages)}", suite, str(root))
     for name, text in {**_FILES, **files}.items():
         file = root / name
         file.parent.mkdir(parents=True, exist_ok=True)
