@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from ha_masters.checks.health.facts import Master, Present, Unseen
+from ha_masters.checks.health.kubelets import kubelet_findings
 from ha_masters.checks.health.reachability import address_findings
 from ha_masters.checks.health.tolerance import Tolerance, tolerance_now
 from ha_masters.checks.health.upkeep import upkeep
@@ -59,6 +60,7 @@ def tell(
         *_ways_out(present, seen, wanted),
         *address_findings(present),
         *(finding for master in present.masters for finding in _of(master, present, wanted)),
+        *kubelet_findings(present),
         *_strangers(present, seen),
         *upkeep(present, backup_interval_seconds, prefix),
         *unserved(present, kubernetes_version),

@@ -40,6 +40,9 @@ CLUSTER_AUTOSCALER: Final = 8085
 KUBELET: Final = 10250
 """The kubelet's own default."""
 
+KUBELET_HEALTH: Final = 10248
+"""The kubelet's own default, on loopback alone."""
+
 KUBE_PROXY_HEALTH: Final = 10256
 """kube-proxy's own default, and where load balancers of Services ask: cloud-provider-gcp, gce_healthchecks.go."""
 

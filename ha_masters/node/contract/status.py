@@ -18,12 +18,12 @@
      "deprecated": [{"resource": "flowschemas", "api": "flowcontrol.apiserver.k8s.io/v1beta3",
                      "removed": "1.32", "objects": 2}],
      "step": {"name": "Nothing", "since": "2026-01-02T03:04:05Z"},
-     "addons": ["Deployment coredns: for people"]}
+     "addons": ["Deployment coredns: for people"], "kubelet": "for people"}
 
 `etcd`, `database`, `certificates` and `backup` are null where the machine knows nothing of them; a generation is empty
 while its object wasn't read. Missing where there is nothing to say of them are `step`, `versions`, `deprecated`, `addons`
 (those of the base add-ons that are refused), `pools` (described in `pool_status`), `events` (in `events_status`), `probes`
-(in `status_probes`), and `authorities` while all generations are the first.
+(in `status_probes`), `kubelet`, and `authorities` while all generations are the first.
 These say by which the machine's processes live:
 
     {"views": [{"name": "etcdPeers", "trusted": [1, 2], "issued": [1], "since": ""}]}
@@ -147,6 +147,9 @@ class ReplicaStatus:
     rehearsals: RehearsalsView | None = None
     """Only with upgrade rehearsals or restore drills."""
 
+    kubelet: str = ""
+    """Only if the kubelet has the wrong version, or has been unhealthy for longer than a restart takes: the cause."""
+
     def __post_init__(self) -> None:
         check_name("ReplicaStatus.cluster", self.cluster)
         check_name("ReplicaStatus.replica", self.replica)
@@ -188,6 +191,7 @@ class ReplicaStatus:
                 **({"rehearsals": self.rehearsals.to_fields()} if self.rehearsals else {}),
                 **({"step": self.step.to_fields()} if self.step else {}),
                 **({"probes": self.probes.to_fields()} if self.probes else {}),
+                **({"kubelet": self.kubelet} if self.kubelet else {}),
             },
         )
 
@@ -228,6 +232,7 @@ class ReplicaStatus:
             rehearsals=said.part("rehearsals", RehearsalsView.read),
             step=said.part("step", PlannedStep.read),
             probes=said.part("probes", Probes.read),
+            kubelet=said.text("kubelet"),
         )
 
 

@@ -1,7 +1,9 @@
-"""`probes` in a master's status: whether the API answers at the cluster's addresses, and whether the base add-ons run.
+"""`probes` in a master's status: whether the API answers at the cluster's addresses, whether the base add-ons run, and
+whether the master's own Node is Ready.
 
     "probes": {"addresses": [{"name": "203.0.113.10", "problem": ""}],
-               "addons": [{"name": "coredns", "problem": "0 of 2 pods are available"}]}
+               "addons": [{"name": "coredns", "problem": "0 of 2 pods are available"}],
+               "node": {"name": "dev-m1-b", "problem": "is not registered"}}
 
 Agents of release 0.2.0 don't write it.
 """
@@ -37,17 +39,21 @@ class Probe:
 class Probes:
     addresses: tuple[Probe, ...] = ()
     addons: tuple[Probe, ...] = ()
+    node: Probe | None = None
 
     def to_fields(self) -> dict[str, Any]:
         return {
             "addresses": [each.to_fields() for each in self.addresses],
             "addons": [each.to_fields() for each in self.addons],
+            **({"node": self.node.to_fields()} if self.node else {}),
         }
 
     @classmethod
     def read(cls, said: Reported) -> Self:
         return cls(
-            tuple(map(Probe.read, said.objects("addresses"))), tuple(map(Probe.read, said.objects("addons")))
+            tuple(map(Probe.read, said.objects("addresses"))),
+            tuple(map(Probe.read, said.objects("addons"))),
+            said.part("node", Probe.read),
         )
 
 

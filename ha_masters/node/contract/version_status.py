@@ -28,6 +28,13 @@ class Versions:
         """The version whose APIs and storage formats the API server uses."""
         return self.emulated or self.apiserver
 
+    @property
+    def skewed(self) -> bool:
+        """Whether the kubelet is known to have another minor version than the one that the API server serves."""
+        return (
+            bool(self.kubelet and self.served) and self.kubelet.split(".")[:2] != self.served.split(".")[:2]
+        )
+
     def to_fields(self) -> dict[str, Any]:
         return {
             "kubelet": self.kubelet,

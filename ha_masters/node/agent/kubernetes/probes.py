@@ -1,4 +1,4 @@
-"""Probes the API through the cluster's addresses, and checks that the base add-ons are available.
+"""Probes the API through the cluster's addresses, and checks the base add-ons and this master's Node.
 
 A master owns these addresses, so its own API server answers and the load balancer isn't involved. The probe still passes
 this machine's routes and kube-proxy's rules, as clients' packets do. It therefore fails if a Service has taken an address,
@@ -74,7 +74,9 @@ class Prober:
         self._machine, self._root, self._host = machine, root, LocalHost(root)
         # A new address gets its route within 30 s. New add-ons wait for the first workers to boot.
         self._address_grace, self._addon_grace = Grace(EVERY_SECONDS, 60.0), Grace(120.0, 300.0)
+        self._node_grace = Grace(ADDONS_EVERY_SECONDS, 60.0)
         self._addons: tuple[Probe, ...] = ()
+        self._node: Probe | None = None
         self._addons_due = float("-inf")
         self._services: dict[str, str] = {}
         self.probes: Probes | None = None
@@ -94,6 +96,7 @@ class Prober:
         if not self._host.apiserver_ready(machine):  # The status reports that already.
             self._address_grace.restart()
             self._addon_grace.restart()
+            self._node_grace.restart()
             self.probes, self._addons_due = None, now
             return
         ca_file = under(self._root, paths.secret("ca.crt"))
@@ -103,7 +106,16 @@ class Prober:
         if now >= self._addons_due:
             self._addons_due = now + ADDONS_EVERY_SECONDS
             self._addons = self._addon_grace.apply(self._addon_results(), now)
-        self.probes = Probes(self._address_grace.apply(results, now), self._addons)
+            [self._node] = self._node_grace.apply([self._node_result()], now)
+        self.probes = Probes(self._address_grace.apply(results, now), self._addons, self._node)
+
+    def _node_result(self) -> Result:
+        name = self._machine.node_name
+        try:
+            node = ApiserverClient(self._machine, self._root).get(f"/api/v1/nodes/{name}")
+        except (WebError, OSError) as error:
+            return Result(name, f"could not be read: {error}"[:_LONGEST])
+        return Result(name, _node_problem(node)[:_LONGEST])
 
     def _service(self, address: str) -> str:
         """Names the Service that has taken the address, if any. Services are listed once for each outage."""
@@ -159,6 +171,16 @@ def _addresses(service: Object) -> Iterator[str]:
     yield from (
         each.get("ip") for each in service.get("status", {}).get("loadBalancer", {}).get("ingress") or ()
     )
+
+
+def _node_problem(node: Object | None) -> str:
+    if node is None:
+        return "is not registered"
+    conditions = node.get("status", {}).get("conditions") or ()
+    ready: Object = next((each for each in conditions if each["type"] == "Ready"), {})
+    if ready.get("status") == "True":
+        return ""
+    return f"is NotReady: {ready.get('message') or 'no reason is given'}"
 
 
 def availability(kind: str, found: Object) -> Result:

@@ -22,6 +22,8 @@ from ha_masters.node.contract.status import DeprecatedApi, Versions
 from ha_masters.node.host.web import WebError
 
 REST_SECONDS = 15.0
+SKEWED_SECONDS = 2.0
+"""The pause while the kubelet and the API server differ, so that the status shows the end of an upgrade at once."""
 DEPRECATED_SECONDS = 300.0
 """Between two reads of the API server's metrics, which are megabytes in a large cluster."""
 
@@ -54,7 +56,8 @@ class VersionsSeen:
         """Runs for ever, in a thread that ends with its process."""
         while True:
             self.tick(time.monotonic())
-            time.sleep(REST_SECONDS)
+            running = versions(self.seen, "", "")
+            time.sleep(SKEWED_SECONDS if running and running.skewed else REST_SECONDS)
 
     def tick(self, now: float) -> None:
         """`now` is a monotonic time."""

@@ -65,24 +65,31 @@ def test_availability(kind, found, problem):
     assert availability(kind, {"metadata": {"name": "x"}} | found).problem == problem
 
 
+def node(ready, message=""):
+    return {"status": {"conditions": [{"type": "Ready", "status": ready, "message": message}]}}
+
+
 class Master:
     """A prober, and the cluster that it sees."""
 
     def __init__(self, monkeypatch, root):
         self.ready, self.address_problem, self.services, self.dns = True, "", [], deployment(2)
-        self.service_lists = 0
+        self.service_lists, self.node = 0, node("True")
         monkeypatch.setattr(
             probes, "LocalHost", lambda _: SimpleNamespace(apiserver_ready=lambda _: self.ready)
         )
         monkeypatch.setattr(probes, "ApiserverClient", lambda *_: self)
         monkeypatch.setattr(probes, "call", lambda *_: self.address_problem)
         self._prober = Prober(
-            SimpleNamespace(api_addresses=(ADDRESS,), config=SimpleNamespace(api_port=443)), root
+            SimpleNamespace(api_addresses=(ADDRESS,), config=SimpleNamespace(api_port=443), node_name="m"),
+            root,
         )
 
     def get(self, path):
         if self.dns is None:
             raise WebError("timed out")
+        if path == "/api/v1/nodes/m":
+            return self.node
         if path == "/api/v1/services":
             self.service_lists += 1
             return {"items": self.services}
@@ -92,6 +99,10 @@ class Master:
         self._prober.tick(now)
         found = self._prober.probes
         return found and [each.problem for each in (*found.addresses, *found.addons) if each.problem]
+
+    def node_problem_at(self, now):
+        self._prober.tick(now)
+        return self._prober.probes.node.problem
 
 
 @pytest.fixture
@@ -118,6 +129,25 @@ def test_add_on_without_pods_is_reported_after_its_grace_period(master, was_avai
     master.problems_at(0)
     master.dns = deployment(0)
     assert next(now for now in range(30, 600, 30) if master.problems_at(now)) == reported_at
+
+
+@pytest.mark.parametrize(
+    ("found", "problem"),
+    [
+        (None, "is not registered"),
+        (node("Unknown", "Kubelet stopped posting"), "is NotReady: Kubelet stopped posting"),
+        ({}, "is NotReady: no reason is given"),
+    ],
+)
+@pytest.mark.parametrize(("was_ready", "reported_at"), [(True, 30), (False, 60)])
+def test_own_node_is_reported_after_its_grace_period(master, found, problem, was_ready, reported_at):
+    master.node = node("True") if was_ready else found
+    master.node_problem_at(0)
+    master.node = found
+    assert next(now for now in range(15, 600, 15) if master.node_problem_at(now)) == reported_at
+    assert master.node_problem_at(600) == problem
+    master.node = node("True")
+    assert master.node_problem_at(615) == ""
 
 
 def test_add_on_rollout_is_reported_only_when_it_stops_advancing(master):
