@@ -9,6 +9,7 @@ import pulumi
 import pulumi_gcp as gcp
 
 from ha_masters.components.foundation import Foundation
+from ha_masters.components.node_release import NodeRelease, publish_for_workers
 from ha_masters.config import PoolSpec, families
 from ha_masters.config.attached import SSD_GB
 from ha_masters.config.pools import POD_PREFIX_LENGTH
@@ -41,9 +42,11 @@ class NodePool(pulumi.ComponentResource):
         recorded: str,
         masters: Sequence[pulumi.Resource],
         opts: pulumi.ResourceOptions | None = None,
+        release: NodeRelease | None = None,
     ) -> None:
         """`recorded` is the name of the template in the state. An existing pool takes another one after the `masters`: with
         the autoscaler a group may make machines at any time, whose kubelet may not be newer than an API server.
+        `release` is the workers' archive; without one, the pool declares it.
         """
         name = f"{on.config.prefix}pool-{spec.name}"
         told = {
@@ -58,7 +61,8 @@ class NodePool(pulumi.ComponentResource):
         }
         super().__init__("ha-masters:index:NodePool", name, told, opts)
         self.spec = spec
-        template = _template(name, spec, on, account, recorded, self)
+        release = release or publish_for_workers(f"{name}-agent", on.bucket.bucket.name, self)
+        template = _template(name, spec, on, account, recorded, release, self)
         self.template = template.self_link
         after = [waits_for(each) for each in masters] if recorded else []
         self.groups: list[pulumi.Resource] = []
@@ -108,6 +112,7 @@ def _template(
     on: Foundation,
     account: pulumi.Output[str],
     recorded: str,
+    release: NodeRelease,
     parent: pulumi.Resource,
 ) -> gcp.compute.RegionInstanceTemplate:
     """Declares the template. Its name follows from its content and from the name in the state, `recorded`. A change creates
@@ -119,7 +124,7 @@ def _template(
     )
 
     def attributes(known: list[Any]) -> dict[str, str]:
-        agent = on.bucket.release.sha256
+        agent = release.sha256
         return worker_attributes(on.config, spec, agent=agent, api_address=known[0], cluster_ca=known[1])
 
     def by_content(known: list[Any]) -> str:
@@ -173,7 +178,9 @@ def _template(
         ),
         metadata=told,
         # By default, the provider first deletes what has an explicit name (tfbridge, nameRequiresDeleteBeforeReplace).
-        opts=pulumi.ResourceOptions(parent=parent, delete_before_replace=False),
+        opts=pulumi.ResourceOptions(
+            parent=parent, delete_before_replace=False, depends_on=[release.resource]
+        ),
     )
 
 

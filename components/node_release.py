@@ -1,4 +1,4 @@
-"""The machines' program: one file in the bucket, named by its hash, so that a machine runs what was previewed."""
+"""The masters' and the workers' archives in the bucket, named by their hashes, so that a machine runs what was previewed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,17 @@ class NodeRelease:
 
 
 def publish(name: str, bucket: pulumi.Input[str], parent: pulumi.Resource) -> NodeRelease:
-    """Builds the zipapp, which has the same bytes for the same sources, and declares its object.
+    """Declares the masters' archive."""
+    return _publish(name, zipapp.zipapp(), bucket, parent)
+
+
+def publish_for_workers(name: str, bucket: pulumi.Input[str], parent: pulumi.Resource) -> NodeRelease:
+    """Declares the workers' archive."""
+    return _publish(name, zipapp.worker_zipapp(), bucket, parent)
+
+
+def _publish(name: str, data: bytes, bucket: pulumi.Input[str], parent: pulumi.Resource) -> NodeRelease:
+    """Declares an archive's object.
 
     A new release gets a new object, created before the old one is deleted. This is set explicitly, because the bridge would
     delete first a resource that we named (tfbridge, nameRequiresDeleteBeforeReplace). The old object is kept, and is deleted
@@ -30,7 +40,6 @@ def publish(name: str, bucket: pulumi.Input[str], parent: pulumi.Resource) -> No
     deleting the older entry would delete the object of both. And a managed group recreates a failed worker from that
     worker's own template, which names the old release: https://cloud.google.com/compute/docs/instance-groups/about-repair.
     """
-    data = zipapp.zipapp()
     digest = zipapp.sha256(data)
     resource = gcp.storage.BucketObject(
         name,

@@ -9,6 +9,7 @@ import pulumi_gcp as gcp
 
 from ha_masters.components.foundation import Foundation
 from ha_masters.components.node_pool import NodePool
+from ha_masters.components.node_release import publish_for_workers
 from ha_masters.components.worker_access import firewall, masters_rights, release_access
 from ha_masters.config import PoolSpec, StackConfig, families
 from ha_masters.config.resource_names import labels
@@ -70,8 +71,9 @@ class Workers(pulumi.ComponentResource):
         ]
         self._firewall = firewall(name, on, child)
         within = pulumi.ResourceOptions(parent=self)
+        release = publish_for_workers(f"{name}-agent", on.bucket.bucket.name, self)
         self.pools = [
-            NodePool(spec, on, self.email, standing.templates.get(spec.name, ""), masters, within)
+            NodePool(spec, on, self.email, standing.templates.get(spec.name, ""), masters, within, release)
             for spec in pools
         ]
 
@@ -107,7 +109,6 @@ class Workers(pulumi.ComponentResource):
                 parent=self,
                 depends_on=[
                     after,
-                    on.bucket.release.resource,
                     *self._rights,
                     *self._firewall,
                     *(group for pool in pools for group in pool.groups),

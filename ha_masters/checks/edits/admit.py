@@ -36,7 +36,14 @@ def admit(standing: Standing, config: StackConfig) -> Findings:
     agent, now = zipapp.sha256(zipapp.zipapp()), datetime.now(UTC)
     left, disks = _balancers(standing, config), _volumes(standing, config)
     findings = judge(
-        real, config, agent=agent, now=now, balancers=left, volumes=disks, provider_labels=provider_labels()
+        real,
+        config,
+        agent=agent,
+        now=now,
+        balancers=left,
+        volumes=disks,
+        provider_labels=provider_labels(),
+        worker_agent=zipapp.sha256(zipapp.worker_zipapp()) if config.pools else "",
     )
     if findings.refused:
         raise pulumi.RunError(findings.refused)

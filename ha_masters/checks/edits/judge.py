@@ -55,12 +55,14 @@ def judge(
     balancers: Sequence[Balancer] | None = None,
     volumes: Sequence[VolumeDisk] | None = None,
     provider_labels: Mapping[str, str] | None = None,
+    worker_agent: str = "",
 ) -> Findings:
     """Returns everything in `config` that the living cluster `standing` can't take, and the cost of the rest.
 
     `agent` is the sha256 of this release's agent, and `now` the time for certificates' ends. Without them, neither is
     checked. `balancers` are load balancers of Services and `volumes` disks of volumes, given if the edit could affect them.
-    `provider_labels` are the `gcp:` settings that add labels.
+    `provider_labels` are the `gcp:` settings that add labels. `worker_agent` is the sha256 of the workers' archive;
+    without it, `agent` counts for workers too.
     Without any VM, the settings count with which the masters have served.
     If neither a machine nor a disk exists, every edit is possible.
     """
@@ -94,7 +96,7 @@ def judge(
     found += security.security(standing, config)
     found += runtime.runtime(standing, config)
     found += egress.egress(standing, config)
-    replaced = replaced_pools(standing, config, agent, provider_labels)
+    replaced = replaced_pools(standing, config, worker_agent or agent, provider_labels)
     found += pools.pools(standing, config, replaced)
     found += capacity.capacity(standing, config, replaced) + conflicts.conflicts(standing, config, replaced)
     found += cloud_controller.cloud_controller(standing, config, balancers)

@@ -69,7 +69,7 @@ def replaced_pools(
 ) -> dict[str, Replacement]:
     """Returns the existing pools whose nodes the update replaces, by name.
 
-    `agent` is the sha256 of this release's agent; if it is empty, the recorded one counts.
+    `agent` is the sha256 of this release's archive for workers; if it is empty, the recorded one counts.
     """
     known = {pool.name: pool for pool in standing.pools}
     found = {}

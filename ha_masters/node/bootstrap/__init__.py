@@ -8,5 +8,7 @@ downsizing.py     lowers the static pods' memory requests on a smaller machine t
 growth.py         enlarges the data disk's filesystem at boot, before it is mounted
 renewal.py        fetches newer keys than metadata name, when the present ones expire
 beat.py           repeats why a master's bootstrap fails, so that its status stays fresh
+attempts.py       one attempt to set up a machine
 command.py        `node.pyz bootstrap`: one or the other, repeated until it succeeds
+worker_command.py  the same in the workers' archive
 """

@@ -4,25 +4,21 @@ the bucket, a worker only on its serial console.
 
 from __future__ import annotations
 
-import os
-import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
+from typing import Any
 
-from ha_masters.node.bootstrap import master, worker
+from ha_masters.node.bootstrap import master
+from ha_masters.node.bootstrap.attempts import RETRY_SECONDS, Task, attempt_task, begin_anew
 from ha_masters.node.bootstrap.beat import Beat, Report
-from ha_masters.node.bootstrap.every_machine import Site, update_zipapp
+from ha_masters.node.bootstrap.every_machine import Site
+from ha_masters.node.bootstrap.worker_command import worker_task
 from ha_masters.node.contract import timings
-from ha_masters.node.contract.fields import FormatError
-from ha_masters.node.contract.worker import Worker, is_worker
-from ha_masters.node.host import endpoints
+from ha_masters.node.contract.worker import is_worker
 from ha_masters.node.host.backoff import MetadataBackoff
-from ha_masters.node.host.commands import Commands, LocalCommands, MachineError
+from ha_masters.node.host.commands import Commands, LocalCommands
 from ha_masters.node.host.metadata_server import Metadata
-from ha_masters.node.host.web import WebError
-
-RETRY_SECONDS = 10.0
 
 
 def main(root: Path = Path("/")) -> None:
@@ -35,11 +31,6 @@ def main(root: Path = Path("/")) -> None:
             backoff.wait()
 
 
-def begin_anew() -> None:
-    """Runs this command again, by the program that is in its place now."""
-    os.execv(sys.executable, [sys.executable, *sys.argv])
-
-
 def attempt(
     root: Path,
     metadata: Metadata,
@@ -47,40 +38,16 @@ def attempt(
     restart: Callable[[], None] = begin_anew,
     tell: Callable[[Report], object] = lambda report: report(),
 ) -> bool:
-    """Returns whether this machine is set up now. Prints to the serial console what is missing. `restart` is called if
-    another release has come, which may be the one that can set it up. `tell` makes the report of a master's failure.
-    """
-    try:
-        document, _ = metadata.instance()
-        site = Site(root, metadata, endpoints.endpoints(document), commands)
-        attributes = document.get("attributes") or {}
-        if update_zipapp(site, attributes):
-            print("ha-masters: starting the new agent release", flush=True)
-            restart()
-            return False
+    """Like `attempt_task`, for either kind of machine. `tell` makes the report of a master's failure."""
+
+    def task_of(site: Site, document: Mapping[str, Any]) -> Task:
         if is_worker(document):
-            one = Worker.of(document)
-            return _tried(one.name, partial(worker.configure, site, one, attributes))
+            return worker_task(site, document)
         machine = site.machine(document)
-    except (WebError, MachineError, FormatError, OSError, KeyError) as error:
-        print(f"ha-masters: the metadata can't be read: {error}", flush=True)
-        return False
-    return _tried(
-        machine.replica,
-        partial(master.prepare, site, machine, attributes),
-        lambda reason: tell(partial(master.report, site, machine, reason)),
-    )
+        return Task(
+            machine.replica,
+            partial(master.prepare, site, machine, document.get("attributes") or {}),
+            lambda reason: tell(partial(master.report, site, machine, reason)),
+        )
 
-
-def _tried(name: str, set_up: Callable[[], None], report: Callable[[str], object] | None = None) -> bool:
-    try:
-        set_up()
-    except Exception as error:  # Whatever it is, the next try may meet another machine or another release.
-        known = isinstance(error, WebError | MachineError | FormatError | OSError)
-        reason = str(error) if known else f"{type(error).__name__}: {error}"
-        print(f"ha-masters: {name}: {reason}", flush=True)
-        if report:
-            report(reason)
-        return False
-    print(f"ha-masters: {name} is set up", flush=True)
-    return True
+    return attempt_task(task_of, root, metadata, commands, restart)

@@ -7,6 +7,7 @@ apiserver_files.py, worker_authentication.py  encryption at rest, audit policy, 
 google_authentication.py                      people with Google accounts, beside workers
 pod_security.py    the API server's default level of Pod Security
 files.py           all files of a master except its pods and secrets
+common_files.py    those that workers have too
 registries.py      how a worker signs in to Google's registries
 worker.py          files and units of a worker
 kubelet.py         the kubelet's configuration and unit

@@ -3,27 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from ha_masters.node.contract import ports
 from ha_masters.node.contract.metadata import Machine
 from ha_masters.node.contract.pools import Pools
 from ha_masters.node.contract.secret_files import ENCRYPTION_KEYS, SERVING_CA
 from ha_masters.node.host import paths
-from ha_masters.node.manifests import apiserver_files, cni, kubeconfigs, kubelet, registries
+from ha_masters.node.manifests import apiserver_files, cni, kubeconfigs, kubelet
 from ha_masters.node.manifests.cloud_controller import cloud_config
+from ha_masters.node.manifests.common_files import File as File
+from ha_masters.node.manifests.common_files import credential_provider
 from ha_masters.node.manifests.google_authentication import google_jwt
 from ha_masters.node.manifests.pod import text
 from ha_masters.node.manifests.pod_security import admission_config
-
-
-@dataclass(frozen=True)
-class File:
-    """`path` is absolute, `mode` as for chmod."""
-
-    path: str
-    text: str
-    mode: int = 0o644
 
 
 def configuration(machine: Machine, secret: Mapping[str, str], pools: Pools | None = None) -> list[File]:
@@ -51,13 +43,6 @@ def configuration(machine: Machine, secret: Mapping[str, str], pools: Pools | No
     if SERVING_CA in secret:
         files.append(File(paths.KUBELET_AUTHORITIES, secret["ca.crt"] + secret[SERVING_CA]))
     return files
-
-
-def credential_provider() -> list[File]:
-    return [
-        File(paths.CREDENTIAL_PROVIDERS, text(registries.providers())),
-        File(f"{paths.BINARIES}/{registries.NAME}", registries.PROGRAM, 0o755),
-    ]
 
 
 def authentication(machine: Machine, authority: str, pools: Pools | None) -> File:

@@ -15,7 +15,7 @@ from ha_masters.node.contract.control_plane import gate_fields
 from ha_masters.node.contract.worker import Worker
 from ha_masters.node.host import packets, paths
 from ha_masters.node.manifests import cni, kubelet, registries
-from ha_masters.node.manifests.files import File, credential_provider
+from ha_masters.node.manifests.common_files import File, credential_provider
 from ha_masters.node.manifests.pod import CLUSTER_CRITICAL, NODE_CRITICAL, text
 from ha_masters.node.manifests.units import KUBELET
 

@@ -120,6 +120,7 @@ children:
   workers:
     pool-web: ha-masters:index:NodePool
     workers-account: gcp:serviceaccount/account:Account
+    workers-agent: gcp:storage/bucketObject:BucketObject
     workers-base-addons: gcp:storage/bucketObject:BucketObject
     workers-cluster: gcp:compute/firewall:Firewall
     workers-desired-pools: gcp:storage/bucketObject:BucketObject
@@ -152,7 +153,7 @@ counts:
   gcp:storage/bucket:Bucket: 1
   gcp:storage/bucketIAMBinding:BucketIAMBinding: 1
   gcp:storage/bucketIAMMember:BucketIAMMember: 2
-  gcp:storage/bucketObject:BucketObject: 6
+  gcp:storage/bucketObject:BucketObject: 7
   ha-masters:index:ApiEndpoint: 1
   ha-masters:index:CertificateAuthority: 5
   ha-masters:index:ControlPlane: 1

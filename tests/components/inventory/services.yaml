@@ -133,6 +133,7 @@ children:
   workers:
     pool-web: ha-masters:index:NodePool
     workers-account: gcp:serviceaccount/account:Account
+    workers-agent: gcp:storage/bucketObject:BucketObject
     workers-base-addons: gcp:storage/bucketObject:BucketObject
     workers-cluster: gcp:compute/firewall:Firewall
     workers-desired-pools: gcp:storage/bucketObject:BucketObject
@@ -167,7 +168,7 @@ counts:
   gcp:storage/bucket:Bucket: 1
   gcp:storage/bucketIAMBinding:BucketIAMBinding: 1
   gcp:storage/bucketIAMMember:BucketIAMMember: 2
-  gcp:storage/bucketObject:BucketObject: 7
+  gcp:storage/bucketObject:BucketObject: 8
   ha-masters:index:ApiEndpoint: 1
   ha-masters:index:CertificateAuthority: 5
   ha-masters:index:CloudController: 1
