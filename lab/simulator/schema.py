@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from ha_masters.lab.simulator import documented_rules
+from ha_masters.lab.simulator import discovery, documented_rules
+from ha_masters.lab.simulator.defaults import is_unset
 from ha_masters.lab.simulator.discovery import Document, Method
 from ha_masters.lab.simulator.errors import ApiError, bad_request, required
 
@@ -31,6 +32,7 @@ _UNPUBLISHED: dict[tuple[str, str], dict[str, Any]] = {
 """Schema and field that Google understands though no published schema has it, and what it is
 (TestAccComputeNetwork_bgpModeAndMedInteractions of the provider).
 """
+_OTHER_VERSION = {"compute.v1": "compute.beta", "compute.beta": "compute.v1"}
 _INT = re.compile(r"-?\d+")
 _LONGEST_SHOWN = 200
 
@@ -40,11 +42,15 @@ class MismatchError(Exception):
 
 
 class Checker:
-    """`strict_enums` is for requests, and also applies `documented_rules`. Newer values may appear in replies."""
+    """`strict_enums` is for requests, and also applies `documented_rules`. Newer values may appear in replies.
 
-    def __init__(self, document: Document, *, strict_enums: bool) -> None:
+    A request that `creates` a Compute Engine resource loses its fields that are unset.
+    """
+
+    def __init__(self, document: Document, *, strict_enums: bool, creates: bool = False) -> None:
         self._document = document
         self._strict_enums = strict_enums
+        self._creates = creates
 
     def check(self, schema: dict[str, Any], value: Any, path: str) -> Any:
         """The value as the API reads it: 64-bit integers as strings, others as numbers."""
@@ -64,17 +70,28 @@ class Checker:
             if (schema.get("id"), key) in _LET_PASS:
                 continue
             inner = known.get(key, _UNPUBLISHED.get((schema.get("id", ""), key), other))
+            if inner is None and not self._strict_enums and self._in_other_version(schema.get("id", ""), key):
+                continue
             if inner is None:
                 at = f" at '{path}'" if path else ""
                 raise MismatchError(
                     f'Invalid JSON payload received. Unknown name "{key}"{at}: Cannot find field.'
                 )
-            result[key] = self.check(inner, item, f"{path}.{key}" if path else key)
+            checked = self.check(inner, item, f"{path}.{key}" if path else key)
+            if not (self._creates and key in known and ("enum" in inner or not item) and is_unset(item)):
+                result[key] = checked
         if self._strict_enums and (rule := documented_rules.broken(schema.get("id", ""), result)):
             at = f"{path}.{rule.field}" if path else rule.field
             shown = str(result[rule.field])[:_LONGEST_SHOWN]
             raise MismatchError(f"Invalid value for field '{at}': '{shown}'. Documented limit: {rule.quote}.")
         return result
+
+    def _in_other_version(self, schema: str, key: str) -> bool:
+        """Both versions of Compute Engine serve the same resources, and a reply leaves out the other version's fields."""
+        other = _OTHER_VERSION.get(self._document.name)
+        return other is not None and key in discovery.document(other).schemas.get(schema, {}).get(
+            "properties", {}
+        )
 
     def _array(self, schema: dict[str, Any], value: Any, path: str) -> Any:
         if isinstance(value, dict) and self._strict_enums and self._document.service == "compute":
@@ -134,8 +151,11 @@ def request_body(method: Method, body: Any) -> dict[str, Any] | None:
         return None
     schema = method.document.schemas[method.request]
     root = "resource" if method.document.service == "compute" else ""
+    checker = Checker(
+        method.document, strict_enums=True, creates=bool(root) and method.id.endswith(".insert")
+    )
     try:
-        checked: dict[str, Any] = Checker(method.document, strict_enums=True).check(schema, body, root)
+        checked: dict[str, Any] = checker.check(schema, body, root)
     except MismatchError as error:
         raise _invalid(str(error)) from error
     if method.id.endswith(".insert"):

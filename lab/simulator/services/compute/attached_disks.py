@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from ha_masters.lab.simulator import operations
+from ha_masters.lab.simulator.defaults import is_default
 from ha_masters.lab.simulator.errors import in_use, invalid, not_simulated
 from ha_masters.lab.simulator.registry import Call
 from ha_masters.lab.simulator.services.compute import disk_keys, disks, fitting, urls
@@ -70,7 +71,7 @@ def attached(call: Call, key: str, entry: Doc, i: int, others: list[Doc], field:
         )
     kms_key = disk_keys.requested(entry, field)
     for lost in ("guestOsFeatures", "savedState"):
-        if entry.get(lost):
+        if not is_default(lost, entry.get(lost)):
             raise not_simulated(f"{field}.{lost}")
     params = entry.pop("initializeParams", None)
     if entry.get("source"):
@@ -121,7 +122,7 @@ _SAME = (
 
 def _made(call: Call, params: Doc, default_name: str, field: str, kms_key: str | None) -> tuple[str, Doc]:
     for name in sorted(set(params) - {"diskName", "diskSizeGb", "diskType", *_SAME}):
-        if params[name] not in (None, "", False, [], {}):
+        if not is_default(name, params[name]):
             raise not_simulated(f"{field}.{name}")
     fields: Doc = {
         "name": params.get("diskName") or default_name,

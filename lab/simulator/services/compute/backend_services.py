@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from ha_masters.lab.simulator.defaults import is_default
 from ha_masters.lab.simulator.errors import ApiError, check_between, invalid, not_simulated
 from ha_masters.lab.simulator.quotas import Quotas
 from ha_masters.lab.simulator.registry import Call, handles
@@ -99,7 +100,7 @@ def _completed(call: Call, key: str, doc: Doc) -> Doc:
     if doc["loadBalancingScheme"] not in ("EXTERNAL", "INTERNAL"):
         raise not_simulated(f"the scheme {doc['loadBalancingScheme']}")
     for name in _NOT_SIMULATED:
-        if doc.get(name):
+        if not is_default(name, doc.get(name)):
             raise not_simulated(f"resource.{name}")
     doc.setdefault("protocol", "TCP")
     if doc["loadBalancingScheme"] == "EXTERNAL" and doc["protocol"] == "HTTP":

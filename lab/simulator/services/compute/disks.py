@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from ha_masters.lab.simulator import operations
+from ha_masters.lab.simulator.defaults import is_default
 from ha_masters.lab.simulator.errors import ApiError, bad_request, in_use, invalid, not_simulated
 from ha_masters.lab.simulator.quotas import Quotas
 from ha_masters.lab.simulator.registry import Call, handles
@@ -118,7 +119,7 @@ _NOT_SIMULATED = (
 def build(call: Call, fields: Doc, prefix: str = "resource") -> tuple[str, Doc]:
     """Returns key and document of a new disk, from its JSON with `sourceImage` or `sourceSnapshot` as in `Disk`."""
     for name in _NOT_SIMULATED:
-        if fields.get(name):
+        if not is_default(name, fields.get(name)):
             raise not_simulated(f"{prefix}.{name}")
     key, doc = resources.new(call, DISKS, fields)
     zone = key.split("/")[3]

@@ -42,7 +42,7 @@ def aggregated(call: Call) -> Doc:
 def insert(call: Call) -> Doc:
     """Networks, images and the type must be there; a service account is looked for when a VM is made."""
     body = urls.require(call.body)
-    if body.get("sourceInstance") or body.get("sourceInstanceParams"):
+    if body.get("sourceInstance") or not resources.says_nothing(body.get("sourceInstanceParams")):
         raise ApiError(501, "notImplemented", "The simulator makes no templates of instances.")
     if not body.get("properties"):
         raise required(_AT)

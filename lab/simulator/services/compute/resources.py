@@ -11,6 +11,7 @@ from typing import Any
 
 from ha_masters.lab.simulator import operations
 from ha_masters.lab.simulator.context import Lab
+from ha_masters.lab.simulator.defaults import is_default
 from ha_masters.lab.simulator.errors import (
     already_exists,
     condition_not_met,
@@ -62,7 +63,6 @@ class Collection:
         return [show(store, key, doc) for key, doc in store.list(self.plural, parent)]
 
 
-_NOTHING: tuple[Any, ...] = (None, "", 0, False, [], {})
 _USED_UP = (
     "initializeParams",
     "forceAttach",
@@ -137,7 +137,7 @@ def check_kept(given: Doc, kept: Doc, path: str = "resource") -> None:
     """Raises ApiError for a field that was given and isn't in what was made of it: nothing is dropped in silence."""
     for name, value in given.items():
         at = f"{path}.{name}"
-        if says_nothing(value) or name in _USED_UP:
+        if name in _USED_UP or (name not in kept and is_default(name, value)):
             continue
         if name not in kept:
             raise not_simulated(at)
@@ -152,18 +152,14 @@ def check_kept(given: Doc, kept: Doc, path: str = "resource") -> None:
 def check_same(given: Doc, present: Doc, but: tuple[str, ...]) -> None:
     """Raises ApiError where what was given changes a field, except those of `but`: the simulator would drop it."""
     for name, value in given.items():
-        if name in but or name in _USED_UP or says_nothing(value) or value == present.get(name):
+        if name in but or name in _USED_UP or value == present.get(name) or is_default(name, value):
             continue
         raise not_simulated(f"a change of resource.{name} here")
 
 
 def says_nothing(value: Any) -> bool:
     """As the provider writes blocks that nobody asked for: an object of nulls, or a list of such."""
-    if isinstance(value, dict):
-        return all(says_nothing(each) for each in value.values())
-    if isinstance(value, list):
-        return all(says_nothing(each) for each in value)
-    return value in _NOTHING
+    return is_default("", value)
 
 
 def existing(call: Call, collection: Collection, *, settled: bool = True) -> tuple[str, Doc]:
