@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tests.stack.releases import program, releases
 
-PACKAGES = ("admin", "components", "lab", "node", "policies")
+PACKAGES = ("admin", "components", "ha_masters", "lab", "node", "policies")
 DECLARE_FIELDS = {"field", "each", "own", "required", "section", "sections", "setting"}
 KEEP_SIGNATURE = {"cache", "classmethod", "contextmanager", "staticmethod"}
 """Other decorators, such as `property` or a policy rule's, make something else of a function."""
@@ -25,6 +25,8 @@ def breaks(root):
         if file.name == "__main__.py":  # Importing some of them runs them; test_commands.py does that.
             continue
         name = ".".join(file.relative_to(root).with_suffix("").parts).removesuffix(".__init__")
+        if (root / "ha_masters").is_dir() and not name.startswith("ha_masters"):  # Linked into the package.
+            name = f"ha_masters.{name}"
         try:
             modules[name] = import_module(name), file
         except ImportError:
@@ -98,9 +100,10 @@ def _fields(node):
             required = each.value is None or (
                 declared and "default=" not in text and "default_factory" not in text
             )
-            (keywords if by_keyword or "kw_only=True" in text else positional).append(
-                (each.target.id, required)
-            )
+            if by_keyword or "kw_only=True" in text:
+                keywords.append((each.target.id, required))
+            else:  # After a field with a default, all have one.
+                positional.append((each.target.id, required and all(must for _, must in positional)))
     return positional, keywords
 
 
