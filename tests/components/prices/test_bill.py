@@ -82,7 +82,7 @@ def test_of_a_region_without_prices_nothing_is_guessed() -> None:
 
 
 def test_the_table_has_each_figure_of_each_region() -> None:
-    kinds = {"e2-standard-2", "n2-standard-2", "pd-balanced", "pd-ssd"}
+    kinds = {"e2-standard-2", "n1-standard-2", "n2-standard-2", "pd-balanced", "pd-ssd"}
     for region in ("europe-west1", "us-central1", "asia-east1"):
         found = prices(region)
         assert found.figures.keys() == kinds

@@ -21,3 +21,6 @@ config:
     - name: default
       zones: [europe-west1-b, europe-west1-c]
       size: 1 # in each zone
+      # Small enough for the quotas of a new account, also while each zone has an extra node during a rolling update.
+      machineType: n1-standard-1
+      bootDiskSizeGb: 30
