@@ -10,6 +10,9 @@ LAB := .venv/bin/lab
 STACK ?= dev
 IN_LAB = eval "$$($(LAB) env)";
 
+# Tests run on programs that are built from source. `tests/__init__.py` sets this too, for the other targets.
+toolchain machines test test-integration addons: export HA_MASTERS_TOOLCHAIN := source
+
 .PHONY: help
 help: ## This list
 	@awk -F':.*## ' '/^[a-z-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -29,11 +32,11 @@ $(CACHE)/uv/bin/uv:
 setup: .venv/.installed ## Installs the Python environment in .venv
 
 .PHONY: toolchain
-toolchain: setup ## Finds Pulumi and its providers, or builds them from Go modules (cached)
+toolchain: setup ## Builds Pulumi and its providers from source, for tests (cached)
 	@$(PYTHON) -m ha_masters.lab.toolchain
 
 .PHONY: machines
-machines: setup ## Installs what the lab's machines need: Debian packages and their image (cached), as root
+machines: setup ## Builds the machines' image from source, for tests (cached), as root
 	@$(PYTHON) -m ha_masters.lab.machines
 
 .PHONY: lab
@@ -96,8 +99,8 @@ lint: setup ## Lint, format, types and import contracts only
 
 STATE ?= tests/policies/state.three-masters.json
 .PHONY: policies
-policies: toolchain ## Runs the policy pack on an exported state, offline: make policies STATE=state.json
-	@eval "$$($(PYTHON) -m ha_masters.lab.toolchain env)"; $(PYTHON) -m ha_masters.policies.offline $(STATE)
+policies: setup ## Runs the policy pack on an exported state, offline: make policies STATE=state.json
+	@variables="$$($(PYTHON) -m ha_masters.lab.toolchain env)"; eval "$$variables"; $(PYTHON) -m ha_masters.policies.offline $(STATE)
 
 .PHONY: crash-matrix
 crash-matrix: toolchain ## Fails or kills the engine at every call of every scenario (hours; continues after an interruption)
