@@ -22,10 +22,12 @@ LISTS = {
     "compute.vmExternalIpAccess",
     "gcp.resourceLocations",
     "gcp.restrictNonCmekServices",
+    "iam.workloadIdentityPoolProviders",
 }
 BOOLEANS = {
     "compute.managed.restrictProtocolForwardingCreationForTypes",
     "compute.managed.vmExternalIpAccess",
+    "compute.requireShieldedVm",
     "iam.disableServiceAccountCreation",
 }
 """What the simulator enforces. It knows no conditions, no tags, no dry runs and no hierarchy of folders."""
@@ -75,6 +77,21 @@ class OrgPolicies:
             text = f"Constraint constraints/{name} violated for project {project}. "
             text += f"Add instance {instance} to the constraint to use external IP with it."
             raise ApiError(412, "conditionNotMet", text)
+
+    def check_secure_boot(self, project: str, shielded: Mapping[str, bool]) -> None:
+        name = "compute.requireShieldedVm"
+        if self.effective(name).get("enforce") and not shielded["enableSecureBoot"]:
+            text = f"Constraint constraints/{name} violated for project projects/{project}. "
+            text += "Secure Boot is not enabled in the 'shielded_instance_config' field."
+            raise ApiError(412, "conditionNotMet", text)
+
+    def check_issuer(self, pool: str, issuer: str) -> None:
+        """The error is that of https://github.com/google-github-actions/auth/issues/201."""
+        name = "iam.workloadIdentityPoolProviders"
+        if _denies(self.effective(name), issuer):
+            details = [{"violations": [{"type": f"constraints/{name}", "subject": f"orgpolicy:{pool}"}]}]
+            text = "Precondition check failed."
+            raise ApiError(400, "failedPrecondition", text, status="FAILED_PRECONDITION", details=details)
 
     def check_location(self, project: str, location: str) -> None:
         """Of secrets and snapshots only. Of the value groups, it knows that of one region: `in:europe-west1-locations`."""

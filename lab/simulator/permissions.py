@@ -28,6 +28,7 @@ _VERBS = {
     "wait": "get",
     "getHealth": "get",
     "listInstances": "list",
+    "listAttestationRules": "getAttestationRules",
     "compose": "create",
     "rewrite": "create",
     "copy": "create",
@@ -65,6 +66,7 @@ _EXACT = {
     "orgpolicy.projects.policies.getEffectivePolicy": "orgpolicy.policy.get",
     "iamcredentials.projects.serviceAccounts.generateAccessToken": "iam.serviceAccounts.getAccessToken",
 }
+_WORKLOAD_POOLS = "iam.projects.locations.workloadIdentityPools"
 _RENAMED = {
     "regionDisks": "disks",
     "regionHealthChecks": "regionHealthChecks",
@@ -81,6 +83,9 @@ def permission_of(method_id: str) -> str:
     parts = method_id.split(".")
     service, middle, verb = parts[0], parts[1:-1], parts[-1]
     collection = _RENAMED.get(middle[-1], middle[-1]) if middle else ""
+    if method_id.startswith(_WORKLOAD_POOLS):
+        collection = "workloadIdentityPoolProviders" if "providers" in middle else "workloadIdentityPools"
+        return f"iam.googleapis.com/{collection}.{_VERBS.get(verb, verb)}"
     return ".".join(p for p in (service, collection, _VERBS.get(verb, verb)) if p)
 
 

@@ -16,6 +16,7 @@ DEFAULTS = {
     "IN_USE_ADDRESSES": 69.0,
     "INSTANCES": 720.0,
     "INTERNAL_ADDRESSES": 5000.0,
+    "LOCAL_SSD_TOTAL_GB": float(2**63),  # Deprecated: Google reports it as unlimited.
     "NETWORKS": 15.0,
     "REGIONAL_INTERNAL_LB_BACKEND_SERVICES": 500.0,
     "ROUTERS": 20.0,

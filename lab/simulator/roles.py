@@ -66,6 +66,12 @@ ROLES: dict[str, list[str]] = {
         "iam.serviceAccounts.sign*",
     ],
     "roles/iam.serviceAccountUser": ["iam.serviceAccounts.actAs", "iam.serviceAccounts.get"],
+    "roles/iam.workloadIdentityPoolAdmin": ["iam.googleapis.com/workloadIdentityPool*"],
+    "roles/iam.workloadIdentityPoolViewer": [
+        "iam.googleapis.com/workloadIdentityPool*.get*",
+        "iam.googleapis.com/workloadIdentityPool*.list",
+    ],
+    "roles/orgpolicy.policyViewer": ["orgpolicy.policy.get"],
 }
 
 LACKING = {

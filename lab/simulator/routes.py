@@ -15,6 +15,7 @@ from starlette.routing import Route
 from ha_masters.lab.simulator import operations
 from ha_masters.lab.simulator.context import Lab
 from ha_masters.lab.simulator.enabled_services import EnabledServices
+from ha_masters.lab.simulator.firewall_policies import FirewallPolicies
 from ha_masters.lab.simulator.org_policies import OrgPolicies
 from ha_masters.lab.simulator.quotas import Quotas
 
@@ -84,6 +85,10 @@ def routes(lab: Lab) -> list[Route]:
         policies = OrgPolicies(lab.store)
         return await _settled(request, policies.set, policies.rules)
 
+    async def firewall_policies(request: Request) -> Response:
+        policies = FirewallPolicies(lab.store)
+        return await _settled(request, policies.set, policies.state)
+
     async def services(request: Request) -> Response:
         enabled = EnabledServices(lab.store)
         return await _settled(request, enabled.set, enabled.states)
@@ -107,6 +112,7 @@ def routes(lab: Lab) -> list[Route]:
         Route("/lab/v1/profile", profile, methods=["GET", "POST"]),
         Route("/lab/v1/quotas", quotas, methods=["GET", "POST"]),
         Route("/lab/v1/org-policies", org_policies, methods=["GET", "POST"]),
+        Route("/lab/v1/firewall-policies", firewall_policies, methods=["GET", "POST"]),
         Route("/lab/v1/services", services, methods=["GET", "POST"]),
         Route("/lab/v1/reset", reset, methods=["POST"]),
     ]

@@ -1,4 +1,4 @@
-"""Projects besides the lab's own. They can only hold buckets, such as one for off-site backups."""
+"""Projects besides the lab's own. They hold buckets and key rings, such as those of off-site backups, and enable APIs."""
 
 from __future__ import annotations
 

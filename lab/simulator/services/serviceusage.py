@@ -1,13 +1,13 @@
-"""Service Usage v1: which APIs the project has enabled. All are, until `/lab/v1/services` says otherwise."""
+"""Service Usage v1: which APIs a project has enabled. All are, until `disable` or `/lab/v1/services` says otherwise."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from ha_masters.lab.simulator.enabled_services import EnabledServices
+from ha_masters.lab.simulator.enabled_services import of_project
 from ha_masters.lab.simulator.errors import ApiError
 from ha_masters.lab.simulator.registry import Call, handles
-from ha_masters.lab.simulator.services.iam.project import own_project
+from ha_masters.lab.simulator.services.other_projects import any_project
 
 
 @handles("serviceusage.services.get")
@@ -17,32 +17,38 @@ def get(call: Call) -> dict[str, Any]:
 
 @handles("serviceusage.services.batchGet")
 def batch_get(call: Call) -> dict[str, Any]:
-    own_project(call, call.params["parent"].removeprefix("projects/"))
+    any_project(call, call.params["parent"].removeprefix("projects/"))
     return {"services": [_service(call, name) for name in call.params.get("names") or []]}
 
 
 def _service(call: Call, name: str) -> dict[str, Any]:
-    _, project, _, service = name.split("/")
-    own_project(call, project)
-    enabled = EnabledServices(call.store).is_enabled(service)
+    _, given, _, service = name.split("/")
+    project = any_project(call, given)
+    parent = f"projects/{call.lab.number if project == call.lab.project else project}"
     return {
-        "name": f"projects/{call.lab.number}/services/{service}",
-        "parent": f"projects/{call.lab.number}",
+        "name": f"{parent}/services/{service}",
+        "parent": parent,
         "config": {"name": service},
-        "state": "ENABLED" if enabled else "DISABLED",
+        "state": "ENABLED" if of_project(call.lab, project).is_enabled(service) else "DISABLED",
     }
 
 
 @handles("serviceusage.services.batchEnable", "serviceusage.services.enable")
 def enable(call: Call) -> dict[str, Any]:
     """Enables at once. Google takes some seconds, and returns an operation that is done where nothing was to be done."""
-    if "parent" in call.params:
-        own_project(call, call.params["parent"].removeprefix("projects/"))
-        wanted = list((call.body or {}).get("serviceIds") or [])
-    else:
-        wanted = [call.params["name"].rpartition("/")[2]]
+    return _switch(call, enabled=True)
+
+
+@handles("serviceusage.services.disable")
+def disable(call: Call) -> dict[str, Any]:
+    return _switch(call, enabled=False)
+
+
+def _switch(call: Call, *, enabled: bool) -> dict[str, Any]:
+    _, project, *named = (call.params.get("parent") or call.params["name"]).split("/")
+    wanted = named[1:] or (call.body or {}).get("serviceIds") or []
     try:
-        EnabledServices(call.store).set(dict.fromkeys(wanted, True))
+        of_project(call.lab, any_project(call, project)).set(dict.fromkeys(wanted, enabled))
     except ValueError as error:
         raise ApiError(400, "badRequest", str(error)) from error
     return {"name": "operations/noop.DONE_OPERATION", "done": True, "response": {}}

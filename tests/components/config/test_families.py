@@ -85,7 +85,11 @@ def test_what_google_makes_is_accepted(machine_type: str, disk: str) -> None:
     assert list(misfits(Build(machine_type, disk, disk, IMAGE))) == []
 
 
-@pytest.mark.parametrize("machine_type", catalog.machine_type_names())
+IN_BOTH = [each for each in catalog.machine_type_names() if not each.startswith("g2-")]
+"""The program has no table of disks for families with GPUs."""
+
+
+@pytest.mark.parametrize("machine_type", IN_BOTH)
 def test_program_and_simulator_know_the_same_of_a_machine(machine_type: str) -> None:
     offered = fitting.TAKES[families.family(machine_type)] & set(families.BOOT_DISKS)
     arm = catalog.architecture(machine_type) == "ARM64"

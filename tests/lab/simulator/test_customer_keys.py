@@ -8,6 +8,7 @@ import pytest
 
 from ha_masters.lab.simulator.client import Client, Reply
 from ha_masters.lab.simulator.server import Simulator
+from tests.lab.simulator.compute.bodies import B, R, vm
 from tests.lab.simulator.customer_keys import KEY, create_granted_key, create_secret, set_state
 from tests.lab.simulator.kms import create_key
 
@@ -85,3 +86,23 @@ def test_location_policy_rejects_automatic_secrets_and_multi_regional_snapshots(
     assert google.post(f"{DISKS}/d/createSnapshot", {"name": "copy"}).status == 412
     google.patch("global/snapshotSettings", {"storageLocation": {"policy": "LOCAL_REGION"}})
     assert google.post(f"{DISKS}/d/createSnapshot", {"name": "copy"}).status == 200
+
+
+def test_a_vm_starts_with_its_encryption_key_as_the_provider_asks(google: Client) -> None:
+    network = google.made("global/networks", {"name": "n", "autoCreateSubnetworks": False})["selfLink"]
+    google.made(f"{R}/subnetworks", {"name": "s", "network": network, "ipCidrRange": "10.0.0.0/24"})
+    encrypted, body = {"diskEncryptionKey": {"kmsKeyName": KEY}}, vm("m1")
+    google.made(f"{B}/instances", body | {"disks": [body["disks"][0] | encrypted]})
+    google.post(f"{B}/instances/m1/stop")
+
+    def start(disk: str) -> int:
+        path = f"/compute/beta/projects/lab-project/{B}/instances/m1/startWithEncryptionKey?alt=json"
+        return google.post(
+            path, {"disks": [{"source": f"projects/lab-project/{DISKS}/{disk}"} | encrypted]}
+        ).status
+
+    assert start("another") == 400
+    set_state(google.url, "DISABLED")
+    assert start("m1") == 400
+    set_state(google.url, "ENABLED")
+    assert (start("m1"), google.get(f"{B}/instances/m1")["status"]) == (200, "RUNNING")

@@ -110,3 +110,14 @@ def test_a_deleted_pool_blocks_its_id_for_30_days(tmp_path):
         cloud.delete(pool)
         clock.advance(KEPT_SECONDS)
         assert (cloud.get(pool).status, cloud.post(create, {}).status) == (404, 200)
+
+
+def test_an_organization_can_restrict_issuers(cloud, provider):
+    body, path = (
+        provider_body(FIRST_PUBLIC),
+        f"{POOLS}/k8s-dev/providers?workloadIdentityPoolProviderId=second",
+    )
+    for issuer, status in (("https://sts.amazonaws.com", 400), (body["oidc"]["issuerUri"], 200)):
+        rule = {"values": {"allowedValues": [issuer]}}
+        cloud.post("/lab/v1/org-policies", {"iam.workloadIdentityPoolProviders": rule})
+        assert cloud.post(path, body).status == status

@@ -77,6 +77,7 @@ _FAMILIES: dict[str, tuple[tuple[int, ...], dict[str, int]]] = {
     "c4": ((2, 4, 8, 16, 24, 32, 48, 96), {"standard": 3840, "highmem": 7936, "highcpu": 2048}),
     "c4a": ((1, 2, 4, 8, 16), {"standard": 4096, "highmem": 8192, "highcpu": 2048}),
     "c4d": ((8, 16, 32), {"standard": 3968}),
+    "g2": ((4, 8, 12, 16, 24, 32, 48, 96), {"standard": 4096}),
     "n4": ((2, 4, 8, 16, 32, 48, 64, 80), {"standard": 4096, "highmem": 8192, "highcpu": 2048}),
     "n4a": ((1, 2, 4, 8, 16), {"standard": 4096, "highmem": 8192, "highcpu": 2048}),
     "n4d": ((2, 4, 8, 16, 32), {"standard": 4096, "highmem": 8192, "highcpu": 2048}),
@@ -84,8 +85,8 @@ _FAMILIES: dict[str, tuple[tuple[int, ...], dict[str, int]]] = {
 _ABSENT = frozenset({"n1-highcpu-1", "n1-highmem-1"})
 _ARM = frozenset({"c4a", "n4a", "t2a"})
 _CUSTOM = re.compile(r"(?:(e2|n1|n2|n2d|n4|n4a|n4d)-)?custom-(\d+)-(\d+)")
-GPUS = {"nvidia-tesla-t4": 4, "nvidia-tesla-p4": 4, "nvidia-tesla-p100": 4, "nvidia-tesla-v100": 8}
-"""How many cards an instance takes. Here every zone has T4, and only us-central1 has the others."""
+GPUS = {"nvidia-tesla-t4": 4, "nvidia-tesla-p4": 4, "nvidia-tesla-v100": 8}
+"""How many cards an instance takes. Here every zone has T4, and only us-central1 has the others. P100 was shut down."""
 
 
 def has_gpu(zone_name: str, name: str) -> bool:

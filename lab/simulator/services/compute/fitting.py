@@ -24,6 +24,7 @@ _HYPERDISK = frozenset({"hyperdisk-balanced"})
 TAKES: dict[str, frozenset[str]] = {
     **dict.fromkeys(("c2", "c2d", "e2", "f1", "g1", "n1", "n2d", "t2a", "t2d"), _PERSISTENT),
     "n2": _PERSISTENT | {"pd-extreme", "hyperdisk-throughput"},
+    "g2": _PERSISTENT - {"pd-standard"},
     **dict.fromkeys(("c3", "c3d"), _SOLID),
     **dict.fromkeys(("c4", "c4a", "c4d", "n4", "n4a", "n4d"), _HYPERDISK),
 }

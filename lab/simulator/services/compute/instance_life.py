@@ -6,7 +6,8 @@ from typing import Any
 
 from ha_masters.lab.simulator import operations
 from ha_masters.lab.simulator.context import Lab
-from ha_masters.lab.simulator.errors import ApiError
+from ha_masters.lab.simulator.errors import ApiError, invalid
+from ha_masters.lab.simulator.journal import relative
 from ha_masters.lab.simulator.registry import Call, handles
 from ha_masters.lab.simulator.services.compute import disk_keys, managed_by, nics, resources
 from ha_masters.lab.simulator.services.compute.instances import INSTANCES, fingerprinted
@@ -32,6 +33,19 @@ def start(call: Call) -> Doc:
     doc["status"] = "STAGING"
     call.store.put("instances", key, fingerprinted(doc))
     return operations.start(call, key, "start", "instances.started", {"key": key}, target_id=doc["id"])
+
+
+@handles("compute.instances.startWithEncryptionKey")
+def start_with_encryption_key(call: Call) -> Doc:
+    """The provider calls this if any disk has a key, even one of Cloud KMS, with which `start` would work too."""
+    _, doc = resources.existing(call, INSTANCES)
+    attached = {relative(disk["source"]) for disk in doc["disks"] if "source" in disk}
+    for number, disk in enumerate((call.body or {}).get("disks") or ()):
+        field, source = f"resource.disks[{number}]", disk.get("source", "")
+        if relative(source) not in attached:
+            raise invalid(f"{field}.source", source, "The disk is not attached to the instance.")
+        disk_keys.requested(disk, field)
+    return start(call)
 
 
 @handles("compute.instances.stop")

@@ -196,6 +196,7 @@ def insert(call: Call) -> Doc:
         "enableVtpm": True,
         "enableIntegrityMonitoring": True,
     } | (doc.get("shieldedInstanceConfig") or {})
+    OrgPolicies(call.store).check_secure_boot(urls.project(call), doc["shieldedInstanceConfig"])
     doc["shieldedInstanceIntegrityPolicy"] = {"updateAutoLearnPolicy": True}
     doc.setdefault("canIpForward", False)
     doc.setdefault("deletionProtection", False)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from ha_masters.lab.simulator import operations
 from ha_masters.lab.simulator.context import Lab
 from ha_masters.lab.simulator.errors import bad_request, check_between, condition_not_met, in_use, invalid
+from ha_masters.lab.simulator.firewall_policies import FirewallPolicies
 from ha_masters.lab.simulator.registry import Call, handles
 from ha_masters.lab.simulator.services.compute import catalog, resources, routes, subnetworks, urls
 from ha_masters.lab.simulator.services.compute.resources import Collection, Doc
@@ -112,7 +113,7 @@ def switch_to_custom_mode(call: Call) -> Doc:
 
 @handles("compute.networks.getEffectiveFirewalls")
 def get_effective_firewalls(call: Call) -> Doc:
-    """Firewall policies aren't simulated."""
     _, doc = resources.existing(call, NETWORKS)
     rules = [rule for _, rule in call.store.list("firewalls") if rule["network"] == doc["selfLink"]]
-    return {"firewalls": rules} if rules else {}
+    found = {"firewalls": rules, "firewallPolicys": FirewallPolicies(call.store).state()["policies"]}
+    return {name: listed for name, listed in found.items() if listed}

@@ -13,6 +13,7 @@ from typing import Any
 from ha_masters.lab.simulator.clock import rfc3339
 from ha_masters.lab.simulator.context import Lab
 from ha_masters.lab.simulator.errors import ApiError, bad_request
+from ha_masters.lab.simulator.org_policies import OrgPolicies
 from ha_masters.lab.simulator.registry import Call, handles
 from ha_masters.lab.simulator.services.iam.project import own_project
 
@@ -50,6 +51,8 @@ def create_pool(call: Call) -> Doc:
 @handles(f"{_PROVIDERS}.create")
 def create_provider(call: Call) -> Doc:
     pool = _active(_found(call, call.params["parent"]))
+    issuer = ((call.body or {}).get("oidc") or {}).get("issuerUri", "")
+    OrgPolicies(call.store).check_issuer(pool["name"], issuer)
     return _create(call, f"{pool['name']}/providers", call.params.get("workloadIdentityPoolProviderId", ""))
 
 

@@ -70,6 +70,17 @@ def test_machines_with_an_address_of_their_own(cloud: Client, constraint: str) -
     cloud.made(f"{B}/instances", vm("m3"))
 
 
+def test_machines_without_secure_boot(cloud: Client) -> None:
+    restrict(cloud, "compute.requireShieldedVm", {"enforce": True})
+    refused(cloud.post(f"{B}/instances", vm("m2")), 412, "conditionNotMet", "Secure Boot is not enabled")
+    cloud.made(f"{B}/instances", vm("m3", shieldedInstanceConfig={"enableSecureBoot": True}))
+
+
+@pytest.mark.parametrize("body", [{}, {"policies": [{"unknown": 1}]}, {"policies": "all"}])
+def test_a_malformed_firewall_policy_is_rejected(cloud: Client, body: dict[str, Any]) -> None:
+    assert cloud.post("/lab/v1/firewall-policies", body).status == 400
+
+
 READER = "serviceAccount:preview@lab-project.iam.gserviceaccount.com"
 
 
