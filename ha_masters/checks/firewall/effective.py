@@ -1,7 +1,8 @@
 """Evaluates ingress as Google does: https://cloud.google.com/firewall/docs/firewall-policies-rule-eval-order. Pure.
 
 Hierarchical policies come first, then the VPC rules and the global network policy, in the network's order. What none of
-them decides is denied. Conditions that depend on other resources, such as secure tags and address groups, match nothing.
+them decides is denied. Conditions that depend on other resources, such as secure tags and address groups, can't be
+evaluated. They match nothing, unless the caller asks for the best case.
 """
 
 from __future__ import annotations
@@ -14,6 +15,13 @@ from ha_masters.checks.firewall.flows import ADDRESSES, Flows, Spans, addresses,
 
 Document = Mapping[str, Any]
 ALLOW, DENY, NEXT = "allow", "deny", "goto_next"
+_INDIRECT_SOURCES = (
+    "srcAddressGroups",
+    "srcFqdns",
+    "srcRegionCodes",
+    "srcSecureTags",
+    "srcThreatIntelligences",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +53,8 @@ class Result:
 
 
 class Effective:
-    """`found` is the reply of `networks.getEffectiveFirewalls`. VPC rules named in `ignored` don't count.
+    """`found` is the reply of `networks.getEffectiveFirewalls`. VPC rules named in `ignored` don't count. In the
+    `best_case`, a policy rule that allows or delegates matches every connection that its conditions might match.
 
     A tag is no address, so each kind of `machines` has its own copy of the address space among the sources, after the one
     for everybody else.
@@ -58,7 +67,9 @@ class Effective:
         *,
         policy_first: bool = False,
         ignored: Collection[str] = (),
+        best_case: bool = False,
     ) -> None:
+        self._best_case = best_case
         self._found, self._machines, self._policy_first, self._ignored = (
             found,
             machines,
@@ -120,10 +131,16 @@ class Effective:
         for rule in policy.get("rules") or ():
             match = rule.get("match") or {}
             targets = {*rule.get("targetServiceAccounts", ())}
-            if not _applies(rule, targets, target) or _is_conditional(rule, match):
+            if not _applies(rule, targets, target) or rule.get("targetType", "INSTANCES") != "INSTANCES":
+                continue
+            sources = match.get("srcIpRanges", ())
+            if self._best_case and rule["action"] != DENY:
+                if not sources or any(map(match.get, _INDIRECT_SOURCES)):
+                    sources = ["0.0.0.0/0"]
+            elif _is_conditional(rule, match):
                 continue
             flows = (
-                self._senders(match.get("srcIpRanges", ()), ()),
+                self._senders(sources, ()),
                 addresses(match.get("destIpRanges") or ["0.0.0.0/0"]),
                 services(
                     (each["ipProtocol"], each.get("ports", ())) for each in match.get("layer4Configs", ())
@@ -151,4 +168,4 @@ def _applies(rule: Document, targets: Collection[str], target: Machines) -> bool
 
 def _is_conditional(rule: Document, match: Document) -> bool:
     context = {match.get("srcNetworkType"), match.get("srcNetworkContext")} - {None, "UNSPECIFIED"}
-    return bool(context or rule.get("targetSecureTags") or rule.get("targetType", "INSTANCES") != "INSTANCES")
+    return bool(context or rule.get("targetSecureTags"))

@@ -6,11 +6,12 @@ import shlex
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
-from ha_masters.checks.firewall.effective import Document, Effective, Entry, Machines
+from ha_masters.checks.firewall.effective import Document, Effective, Entry, Machines, Result
 from ha_masters.checks.firewall.flows import addresses, services
 from ha_masters.config import StackConfig
 from ha_masters.config.resource_names import Names
 from ha_masters.render.firewall_rules import CLIENT_AND_PEER_PORTS, WORKERS_CLUSTER, Rule, required
+from ha_masters.wording import listed
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,24 +29,47 @@ class Missing:
 
 
 def missing(config: StackConfig, network: NetworkRules, ignored: Collection[str] = ()) -> Iterator[Missing]:
-    """`ignored` are names of rules that the update deletes."""
-    names, spec = Names(config.cluster_name, config.project), config.network
-    effective = _effective(names, network, ignored)
+    """`ignored` are names of rules that the update deletes. It leaves out those that are `undecided`."""
+    names = Names(config.cluster_name, config.project)
     existing = {each["name"] for each in network.found.get("firewalls") or ()}
+    for rule, plain, best in _not_allowed(config, network, ignored):
+        if not (plain.denied_by and best.all_allowed):
+            name, denied_by = rule.external_name(names), best.denied_by
+            cause = _cause(denied_by, _command(config, rule, name, denied_by, exists=name in existing))
+            yield Missing(rule, f"The firewall rule {name} ({rule.description}) is not in effect. {cause}")
+
+
+def undecided(config: StackConfig, network: NetworkRules, ignored: Collection[str] = ()) -> Iterator[str]:
+    """Yields a warning for each denial that a conditional exception precedes. No further VPC rule could settle that."""
+    names, affected = Names(config.cluster_name, config.project), dict[str, list[str]]()
+    for rule, plain, best in _not_allowed(config, network, ignored):
+        if (denial := plain.denied_by) and best.all_allowed:
+            policy = f" of the firewall policy {denial.policy}" if denial.policy else ""
+            affected.setdefault(f"{denial.name}{policy}", []).append(rule.external_name(names))
+    for cause, rules in affected.items():
+        yield (
+            f"Could not verify the connections of {listed(rules)}. The rule {cause} denies them unless an earlier "
+            "policy rule matches by an address group, a secure tag or a similar condition. Ask the policy's owner "
+            "whether that exception covers them."
+        )
+
+
+def _not_allowed(
+    config: StackConfig, network: NetworkRules, ignored: Collection[str]
+) -> Iterator[tuple[Rule, Result, Result]]:
+    """Yields each rule that isn't certainly in effect, with its result without conditions and in the best case."""
+    names, spec = Names(config.cluster_name, config.project), config.network
+    plain, best = _effective(names, network, ignored), _effective(names, network, ignored, best_case=True)
     for rule in required(config, names).values():
         machines = [spec.subnet_range, *([spec.pod_range] if rule.key == WORKERS_CLUSTER else [])]
         flows = (
-            effective.sources(rule.source_ranges, rule.source_tags, spec.subnet_range),
+            plain.sources(rule.source_ranges, rule.source_tags, spec.subnet_range),
             addresses(rule.destination_ranges or machines),
             services(rule.allows.items()),
         )
-        result = effective.evaluate(flows, rule.target_tag)
+        result = plain.evaluate(flows, rule.target_tag)
         if not result.all_allowed:
-            name = rule.external_name(names)
-            cause = _cause(
-                result.denied_by, _command(config, rule, name, result.denied_by, exists=name in existing)
-            )
-            yield Missing(rule, f"The firewall rule {name} ({rule.description}) is not in effect. {cause}")
+            yield rule, result, best.evaluate(flows, rule.target_tag)
 
 
 def etcd_is_exposed(config: StackConfig, network: NetworkRules, ignored: Collection[str] = ()) -> bool:
@@ -57,14 +81,18 @@ def etcd_is_exposed(config: StackConfig, network: NetworkRules, ignored: Collect
     return effective.evaluate(flows, names.master_tag).any_allowed
 
 
-def _effective(names: Names, network: NetworkRules, ignored: Collection[str]) -> Effective:
+def _effective(
+    names: Names, network: NetworkRules, ignored: Collection[str], *, best_case: bool = False
+) -> Effective:
     domain, _, project = names.project.rpartition(":")
     host = ".".join(filter(None, (project, domain, "iam.gserviceaccount.com")))
     machines = [
         Machines(names.master_tag, f"{names.service_account_id}@{host}"),
         Machines(names.worker_tag, f"{names.workers_account_id}@{host}"),
     ]
-    return Effective(network.found, machines, policy_first=network.policy_first, ignored=ignored)
+    return Effective(
+        network.found, machines, policy_first=network.policy_first, ignored=ignored, best_case=best_case
+    )
 
 
 def _cause(denied_by: Entry | None, command: str) -> str:

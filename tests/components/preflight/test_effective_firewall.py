@@ -6,7 +6,7 @@ import random
 import pytest
 
 from ha_masters.checks.firewall.flows import spans, split
-from ha_masters.checks.firewall.missing import NetworkRules, etcd_is_exposed, missing
+from ha_masters.checks.firewall.missing import NetworkRules, etcd_is_exposed, missing, undecided
 from ha_masters.config import parse
 from ha_masters.lab.simulator import discovery, schema
 from tests.components.preflight.host_project import NETWORK
@@ -84,6 +84,58 @@ ABSENT = "to run: gcloud"
 def test_the_rule_for_etcd(rules, says):
     text = "".join(each.text for each in missing(CONFIG, rules) if each.rule.key == "etcd")
     assert says in text if says else not text
+
+
+GROUP = {"srcAddressGroups": ["organizations/1/locations/global/addressGroups/company"]}
+
+
+def exception(action="goto_next", ports=(), fields=None, **match):
+    """Returns a hierarchical policy with a conditional rule before a general denial."""
+    [first], [denial] = policy("HIERARCHY", action)["rules"], policy("HIERARCHY", "deny")["rules"]
+    first |= {
+        "match": {"layer4Configs": [{"ipProtocol": "tcp", "ports": list(ports)}], **match},
+        **(fields or {}),
+    }
+    return {"shortName": "company", "type": "HIERARCHY", "rules": [first, denial | {"priority": 9}]}
+
+
+@pytest.mark.parametrize(
+    ("rules", "says"),
+    [
+        pytest.param(network(OPEN, exception(**GROUP)), "", id="an address group"),
+        pytest.param(network(exception("allow", **GROUP)), "", id="it allows"),
+        pytest.param(
+            network(OPEN, exception(srcIpRanges=["10.0.0.0/8"], srcNetworkContext="INTRA_VPC")),
+            "",
+            id="a context",
+        ),
+        pytest.param(
+            network(
+                OPEN,
+                exception(srcIpRanges=["10.0.0.0/8"], fields={"targetSecureTags": [{"name": "tagValues/1"}]}),
+            ),
+            "",
+            id="secure tags",
+        ),
+        pytest.param(network(exception(**GROUP)), "owner to run: gcloud", id="the VPC rule is absent"),
+        pytest.param(network(OPEN, exception(ports=["22"], **GROUP)), "company denies", id="another port"),
+        pytest.param(network(OPEN, exception("deny", **GROUP)), "company denies", id="no exception"),
+        pytest.param(
+            network(OPEN, exception(srcIpRanges=["192.0.2.0/24"], srcNetworkContext="INTRA_VPC")),
+            "company denies",
+            id="another range",
+        ),
+        pytest.param(
+            network(OPEN, exception(fields={"targetType": "INTERNAL_MANAGED_LB"}, **GROUP)),
+            "company denies",
+            id="not for VMs",
+        ),
+    ],
+)
+def test_a_conditional_exception_before_a_denial_is_undecided_if_it_could_suffice(rules, says):
+    text = "".join(each.text for each in missing(CONFIG, rules) if each.rule.key == "etcd")
+    assert says in text if says else not text
+    assert ("dev-etcd-ext" in "".join(undecided(CONFIG, rules))) is not bool(says)
 
 
 def test_etcd_is_exposed_by_a_rule_for_the_whole_subnetwork():
