@@ -22,6 +22,12 @@ _MOST_CPUS: Final = {
 }
 """By number of GPUs, for N1. Some zones allow fewer with four P100: https://cloud.google.com/compute/docs/gpus."""
 
+SHUT_DOWN: Final = {"nvidia-tesla-p100": "2026-09-15"}
+DEPRECATED: Final = {"nvidia-tesla-t4": "2027-08-01", "nvidia-tesla-p4": "2027-08-01"}
+"""Google's end of support: https://docs.cloud.google.com/compute/docs/eol/p100-eos, `t4-eos` and `p4-eos`."""
+
+SUCCESSOR: Final = "Remove gpus, and choose a machine type that includes a GPU, such as g2-standard-8"
+
 _SSD_COUNTS: Final = {
     "n1": (1, 2, 3, 4, 5, 6, 7, 8, 16, 24),
     **dict.fromkeys(("n2", "n2d"), (1, 2, 4, 8, 16, 24)),
@@ -52,7 +58,8 @@ class GpuSpec:
 
 def gpu_misfit(machine_type: str, gpus: GpuSpec) -> Refused | None:
     if not gpus.type:
-        return Refused("has no type", f"Set type to one of {', '.join(_MOST_CPUS)}")
+        offered = (each for each in _MOST_CPUS if each not in SHUT_DOWN)
+        return Refused("has no type", f"Set type to one of {', '.join(offered)}")
     if families.family(machine_type) != "n1":
         included = families.gpus(machine_type)
         return Refused(
@@ -70,6 +77,12 @@ def gpu_misfit(machine_type: str, gpus: GpuSpec) -> Refused | None:
             "Attach more GPUs, or choose a smaller machine type",
         )
     return None
+
+
+def gpu_shutdown(gpus: GpuSpec) -> Refused | None:
+    if gpus.type not in SHUT_DOWN:
+        return None
+    return Refused(f"has a type that Google shut down on {SHUT_DOWN[gpus.type]}", SUCCESSOR)
 
 
 def ssd_misfit(machine_type: str, count: int) -> Refused | None:

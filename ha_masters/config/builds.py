@@ -47,6 +47,7 @@ class Accepted:
     - `older_cluster`: 0.2.0 or earlier created the cluster. Protections that could break its workloads are off by default.
     - `default_image` is the recorded default of `masters.image`. Without one, `newest_image` resolves an image family.
     - `regional_snapshots`: the snapshot schedule has a storage location.
+    - `gpus` has the pool, the zone and the type of attached GPU of each instance group.
     """
 
     builds: Mapping[str, Build] = field(default_factory=dict)
@@ -59,6 +60,7 @@ class Accepted:
     default_image: str = ""
     newest_image: Callable[[str], str] | None = None
     regional_snapshots: bool = False
+    gpus: frozenset[tuple[str, str, str]] = frozenset()
 
 
 NOTHING: Final = Accepted()

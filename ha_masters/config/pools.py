@@ -9,7 +9,7 @@ from ipaddress import IPv4Network
 from typing import Any
 
 from ha_masters.config import families, names, node_labels, values
-from ha_masters.config.attached import GpuSpec, gpu_misfit, ssd_misfit
+from ha_masters.config.attached import GpuSpec, gpu_misfit, gpu_shutdown, ssd_misfit
 from ha_masters.config.builds import another_architecture, worker_misfits
 from ha_masters.config.errors import Refused
 from ha_masters.config.kubelet import read_kubelet
@@ -113,6 +113,11 @@ class PoolSpec:
         return self.gpus.attached or families.gpus(self.machine_type)
 
     @property
+    def secure_boot(self) -> bool:
+        """It is off with GPUs, whose drivers are built on the node and so are unsigned."""
+        return not self.gpus.type and families.boots_securely(self.machine_type)
+
+    @property
     def autoscaled(self) -> bool:
         return self.most is not None
 
@@ -133,11 +138,18 @@ class PoolSpec:
 
 
 def read_pools(
-    top: Section, *, region: str | None, cluster: str, masters: MastersSpec, older: bool = False
+    top: Section,
+    *,
+    region: str | None,
+    cluster: str,
+    masters: MastersSpec,
+    older: bool = False,
+    existing_gpus: Collection[tuple[str, str, str]] = (),
 ) -> tuple[PoolSpec, ...]:
     """Returns the pools in the operator's order. `region` is None, and `cluster` empty, if they aren't known.
 
-    An `older` cluster keeps its fixed reservations, because larger ones could leave its pods without room.
+    An `older` cluster keeps its fixed reservations, because larger ones could leave its pods without room. `existing_gpus`
+    are as in `Accepted`: a pool keeps a type of GPU that Google has shut down, so that its cluster can still be updated.
     """
     items = top.items("pools")
     pools: list[PoolSpec] = []
@@ -145,7 +157,8 @@ def read_pools(
         problems = len(top.problems)
         pool = _pool(item, region, masters, older)
         if len(top.problems) == problems:
-            _check_node_settings(item, pool, cluster)
+            exists = all((pool.name, zone, pool.gpus.type) in existing_gpus for zone in pool.zones)
+            _check_node_settings(item, pool, cluster, exists=exists)
         if item.ok("name") and pool.name in {other.name for other in pools}:
             item.refuse(
                 "name", Refused("is the name of another pool too", "Give each node pool a unique name")
@@ -198,16 +211,17 @@ def _pool(item: Section, region: str | None, masters: MastersSpec, older: bool) 
     return pool
 
 
-def _check_node_settings(item: Section, pool: PoolSpec, cluster: str) -> None:
+def _check_node_settings(item: Section, pool: PoolSpec, cluster: str, *, exists: bool) -> None:
     """Refuses what doesn't fit the machine type, and the tags by which the cluster's firewall rules tell roles apart."""
     machine = pool.machine_type
+    shutdown = None if exists else gpu_shutdown(pool.gpus)
     tags = {f"{cluster}-master", f"{cluster}-worker"} & set(pool.network_tags)
     for key, refused in (
         (
             "kubelet",
             pool.kubelet and misfit(machine, pool.boot_disk_size_gb, pool.reservations, pool.kubelet),
         ),
-        ("gpus", item.raw("gpus") and gpu_misfit(machine, pool.gpus)),
+        ("gpus", item.raw("gpus") and (shutdown or gpu_misfit(machine, pool.gpus))),
         ("localSsds", pool.local_ssds and ssd_misfit(machine, pool.local_ssds)),
         (
             "networkTags",

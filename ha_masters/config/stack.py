@@ -121,7 +121,12 @@ def parse(
     )
     artifacts = read_artifacts(top.within("artifacts"), machines, released)
     pools = read_pools(
-        top, region=known_region, cluster=known_cluster, masters=masters, older=accepted.older_cluster
+        top,
+        region=known_region,
+        cluster=known_cluster,
+        masters=masters,
+        older=accepted.older_cluster,
+        existing_gpus=accepted.gpus,
     )
     config = StackConfig(
         cluster_name=cluster,

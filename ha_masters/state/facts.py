@@ -260,6 +260,7 @@ class Standing:
             default_image=self.default_image,
             newest_image=self.newest_image,
             regional_snapshots=self.storage.regional_snapshots,
+            gpus=frozenset((pool.name, zone, pool.gpus.type) for pool in self.pools for zone in pool.groups),
         )
 
     @property

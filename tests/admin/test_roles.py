@@ -9,7 +9,9 @@ from ha_masters.cli.__main__ import main
 from ha_masters.cli.check import ROLE
 
 
-@pytest.mark.parametrize("role", ["preview", "update", "update-bucket", "update-iam", "kms"])
+@pytest.mark.parametrize(
+    "role", ["preview", "update", "update-bucket", "update-iam", "update-workload-identity", "kms"]
+)
 def test_roles_prints_the_file_that_the_guides_name(role, capsys):
     assert main(["roles", role]) == 0
     assert (

@@ -188,7 +188,7 @@ pools[].reservations:
 pools[].sysctls: {means: Kernel parameters, change: *replaced}
 pools[].startupScript: {means: "Runs as root at each boot, before the kubelet. Up to 32 KiB", change: *replaced}
 pools[].networkTags: {means: Up to 63 network tags besides the cluster's own, change: *replaced}
-pools[].gpus.type: {means: GPUs attached to an N1 machine type, change: *replaced}
+pools[].gpus.type: {means: "GPUs attached to an N1 machine type; [most types are retired](../guides/node-settings.md#gpus)", change: *replaced}
 pools[].gpus.count: {means: GPUs per node, change: *replaced}
 pools[].localSsds: {means: Local SSDs of 375 GB per node, change: *replaced}
 

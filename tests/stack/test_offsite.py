@@ -24,6 +24,8 @@ def test_a_new_stack_recovers_keeps_the_key_and_rejects_another_stacks_snapshot(
 ) -> None:
     url = stack.cloud.url
     create_project(url)
+    for project in ("acme-vault", "lab-project"):
+        call("POST", f"{url}/v1/projects/{project}/services/cloudkms.googleapis.com:disable", json={})
     run_section(stack, GUIDE, "Create the bucket and the key")
     former = Former(url, tmp_path / "former")
     copy = former.take()

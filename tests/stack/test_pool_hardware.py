@@ -25,7 +25,7 @@ POOL = {
 def test_a_second_update_changes_nothing_and_the_group_creates_such_a_vm(stack: Stack) -> None:
     stack.up(["m1/b"], pools=[POOL])
     again = stack.run("up", "--yes", "--expect-no-changes")
-    assert "pools.ml" not in again.output
+    assert "pools.ml" not in again.output.replace("pools.ml.gpus.type: nvidia-tesla-t4 is deprecated", "")
 
     stack.cloud.compute("POST", f"zones/{ZONE}/instanceGroupManagers/dev-ml-b/resize", params={"size": 1})
     [vm] = until(

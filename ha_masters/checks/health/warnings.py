@@ -14,6 +14,7 @@ from ha_masters.checks.health.public_ranges import public_ranges
 from ha_masters.checks.health.reservations import small_reservations
 from ha_masters.checks.health.security import security_warnings
 from ha_masters.config import LeaseSpec, StackConfig
+from ha_masters.config.attached import DEPRECATED, SHUT_DOWN, SUCCESSOR
 
 
 def warnings(config: StackConfig, present: Present | Unseen | None) -> tuple[str, ...]:
@@ -22,6 +23,7 @@ def warnings(config: StackConfig, present: Present | Unseen | None) -> tuple[str
         *_without_effect(config),
         *small_reservations(config),
         *(old_images(config, present.images, present.at) if isinstance(present, Present) else ()),
+        *_retired_gpus(config),
         *drill_warnings(present),
         *public_ranges(config),
         *security_warnings(config.security),
@@ -37,3 +39,15 @@ def _without_effect(config: StackConfig) -> Iterator[str]:
             f"duration and renewal interval, which are {kubernetes.lease_duration_seconds} s and "
             f"{kubernetes.renew_interval_seconds} s. Remove it."
         )
+
+
+def _retired_gpus(config: StackConfig) -> Iterator[str]:
+    for pool in config.pools:
+        key, gpu = f"pools.{pool.name}.gpus.type", pool.gpus.type
+        if gpu in SHUT_DOWN:
+            yield (
+                f"{key}: Google shut down {gpu} on {SHUT_DOWN[gpu]}, so this pool can't create or replace nodes. "
+                f"{SUCCESSOR}."
+            )
+        elif gpu in DEPRECATED:
+            yield f"{key}: {gpu} is deprecated, and Google's support ends on {DEPRECATED[gpu]}. {SUCCESSOR}."

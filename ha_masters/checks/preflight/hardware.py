@@ -8,23 +8,30 @@ from typing import Final
 
 from ha_masters.checks.preflight.facts import Quota, Unasked
 from ha_masters.checks.preflight.line import Line
+from ha_masters.checks.preflight.quota_scope import scope
 from ha_masters.config import PoolSpec, StackConfig, families
-from ha_masters.config.attached import SSD_GB
+from ha_masters.config.attached import SHUT_DOWN, SSD_GB
 from ha_masters.state.facts import KnownPool, Standing
+from ha_masters.wording import listed
 
 _INCLUDED: Final = {"g2-": "L4", "a2-ultragpu-": "A100_80GB", "a2-": "A100"}
 """The GPUs of machine types, as quotas name them. Those of newer families have no regional metric in this API."""
 
 _SSD: Final = "LOCAL_SSD_TOTAL_GB"
+"""Deprecated, and usually reported as unlimited. Google enforces a quota for each machine family, which Compute Engine's API
+doesn't report: https://docs.cloud.google.com/compute/resource-usage.
+"""
 
 
 def remaining(quotas: Iterable[Quota]) -> dict[str, float]:
     """Returns what is left, by metric. Spot VMs use the standard quota until a preemptible one is granted:
     https://cloud.google.com/compute/resource-usage#preemptible-quotas.
+
+    Of two quotas with one name, the first counts: the region's precede the project's, which are for global addresses.
     """
     return {
         each.metric: max(0.0, each.limit - each.usage)
-        for each in quotas
+        for each in reversed(list(quotas))
         if each.limit > 0 or (each.limit == 0 and not each.metric.startswith("PREEMPTIBLE_"))
     }
 
@@ -56,9 +63,24 @@ def certain_shortages(standing: Standing, config: StackConfig, left: Mapping[str
     for metric, amount in sorted((wanted - held).items()):
         if amount > left.get(metric, amount):
             yield (
-                f"ha-masters:pools: the pools need {amount} more of the quota {metric}, and {left[metric]:g} are left in "
-                f"{config.region}. Request an increase first."
+                f"ha-masters:pools: the pools need {amount} more of the quota {metric}, and {left[metric]:g} are left "
+                f"{scope(metric, config.region)}. Request an increase first."
             )
+
+
+def unchecked_ssd_quota(config: StackConfig) -> str:
+    """Returns what the operator has to check in the console; empty without local SSDs."""
+    sizes: Counter[str] = Counter()
+    for pool in config.pools:
+        nodes = (pool.ceiling + pool.max_surge) * len(pool.zones)
+        sizes[families.family(pool.machine_type).upper()] += pool.local_ssds * SSD_GB * nodes
+    if not +sizes:
+        return ""
+    needs = listed([f"{size} GB for {family}" for family, size in sorted((+sizes).items())])
+    return (
+        f"The quota {_SSD}_PER_VM_FAMILY isn't checked. Including surge nodes, the node pools need up to {needs} in "
+        f"{config.region}. Compare that with https://console.cloud.google.com/iam-admin/quotas?project={config.project}."
+    )
 
 
 def gpu_types(config: StackConfig) -> set[tuple[str, str]]:
@@ -72,6 +94,8 @@ def offered(gpus: Mapping[tuple[str, str], bool | Unasked]) -> Iterator[Line]:
             yield Line("unknown", "gpus", f"Could not read the GPU type {name} in {zone}: {found.why}.")
         elif found:
             yield Line("ok", "gpus", f"{zone} offers {name}.")
+        elif name in SHUT_DOWN:  # Only an existing pool can have it, and other updates still work.
+            yield Line("note", "gpus", f"{zone} no longer offers {name}, so no such node can be created.")
         else:
             zones = f"`gcloud compute accelerator-types list --filter=name={name}`"
             yield Line(

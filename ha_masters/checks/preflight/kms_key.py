@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
 import pulumi
+import requests
 
 from ha_masters.checks.preflight.line import Line
 from ha_masters.config import StackConfig
@@ -25,7 +26,6 @@ ROLE = "roles/cloudkms.cryptoKeyEncrypterDecrypter"
 STATE, GRANTS = "kms key", "kms grants"
 
 _HALVES = {"roles/cloudkms.cryptoKeyEncrypter", "roles/cloudkms.cryptoKeyDecrypter"}
-_READING = "Reading it needs the role that `ha-masters roles kms` prints"
 
 
 def admit_key(standing: Standing, config: StackConfig) -> None:
@@ -101,7 +101,7 @@ def _version_of(google: Google, find: Callable[[], str]) -> kms.Document | None:
 
 def _of_key(key: str, found: Outcome) -> Iterator[Line]:
     if isinstance(found, Exception):
-        yield Line("unknown", STATE, f"Could not read the key {key}: {why(found)}. {_READING}.")
+        yield Line("unknown", STATE, f"Could not read the key {key}: {why(found)}. {_remedy(found)}.")
     elif found.get("purpose") != "ENCRYPT_DECRYPT" or not found.get("primary"):
         yield Line(
             "stop", STATE, f"The key {key} has no primary version for symmetric encryption. Choose another."
@@ -113,13 +113,22 @@ def _of_key(key: str, found: Outcome) -> Iterator[Line]:
 def _of_versions(versions: Mapping[str, Outcome]) -> Iterator[Line]:
     unread = [(user, error) for user, error in versions.items() if isinstance(error, Exception)]
     for user, error in unread[:1]:
-        yield Line("unknown", STATE, f"Could not read the key version of {user}: {why(error)}. {_READING}.")
+        yield Line(
+            "unknown", STATE, f"Could not read the key version of {user}: {why(error)}. {_remedy(error)}."
+        )
     unusable = {
         version["name"]: _unusable(version, user)
         for user, version in reversed(list(versions.items()))
         if isinstance(version, Mapping) and version.get("state") != "ENABLED"
     }
     yield from unusable.values()
+
+
+def _remedy(error: Exception) -> str:
+    reply = error.response if isinstance(error, requests.HTTPError) else None
+    if reply is not None and "SERVICE_DISABLED" in reply.text:
+        return "Enable that API in the cluster's project, and Cloud KMS also in the key's"
+    return "Reading it needs the role that `ha-masters roles kms` prints"
 
 
 def _unusable(version: kms.Document, user: str) -> Line:

@@ -23,7 +23,7 @@ from ha_masters.checks.preflight.facts import (
 from ha_masters.checks.preflight.hardware import gpu_types
 from ha_masters.checks.preflight.ownership import holds_cluster
 from ha_masters.checks.preflight.policies import applying
-from ha_masters.checks.preflight.project import OWNER, on_bucket, services
+from ha_masters.checks.preflight.project import OWNER, needed, on_bucket, services
 from ha_masters.config import StackConfig
 from ha_masters.config.resource_names import Names
 from ha_masters.google.bucket import Bucket
@@ -43,7 +43,7 @@ def look(
     permissions: Sequence[str] = (),
     deadline_seconds: float = DEADLINE_SECONDS,
 ) -> Seen:
-    """Returns the project's state. With `permissions`, it includes which of these the caller has."""
+    """Returns the project's state. With `permissions`, it includes which of the needed ones the caller has."""
     got = _asked(_calls(_Project(google, config), permissions), deadline_seconds)
     regional, own = got("region"), got("project")
     quotas = next((each for each in (regional, own) if isinstance(each, Unasked)), None)
@@ -121,7 +121,8 @@ def _calls(project: _Project, permissions: Sequence[str]) -> dict[str, Callable[
     if checks_subnetwork(config):
         calls["subnetwork"] = project.subnetwork
     if permissions:
-        calls["permissions"] = partial(project.permissions, [*permissions, OWNER])
+        tested = [each for each in permissions if needed(each, config)]
+        calls["permissions"] = partial(project.permissions, [*tested, OWNER])
     return calls | _supplies(project, machine_types(config), images(config))
 
 

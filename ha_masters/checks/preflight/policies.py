@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from ha_masters.checks.preflight.asked import images
 from ha_masters.checks.preflight.facts import Rule
 from ha_masters.config import StackConfig
+from ha_masters.node.contract.api_server import SERVICE_ACCOUNT_ISSUER
 
 PROTOCOL_FORWARDING = (
     "compute.restrictProtocolForwardingCreationForTypes",
@@ -200,6 +201,20 @@ CONSTRAINTS = (
         _key_project,
         "doesn't allow keys of the project of storage.kmsKey",
         "Use a key of an allowed project",
+    ),
+    Constraint(
+        "compute.requireShieldedVm",
+        lambda config: not all(pool.secure_boot for pool in config.pools),
+        _boolean,
+        "requires Secure Boot, which is off in node pools with GPUs because their drivers are unsigned",
+        f"{_ASK}, or remove those pools",
+    ),
+    Constraint(
+        "iam.workloadIdentityPoolProviders",
+        lambda config: config.workload_identity,
+        lambda rules, _: allows(rules, SERVICE_ACCOUNT_ISSUER),
+        "doesn't allow the cluster's token issuer, which workloadIdentity needs",
+        f"{_ASK}, with the value {SERVICE_ACCOUNT_ISSUER}",
     ),
 )
 

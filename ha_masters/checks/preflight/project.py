@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from ha_masters.checks.preflight.facts import Made, Seen, Unasked
+from ha_masters.checks.preflight.hardware import unchecked_ssd_quota
 from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.policies import applying
+from ha_masters.checks.preflight.quota_scope import scope
 from ha_masters.checks.preflight.quotas import shortages
 from ha_masters.config import StackConfig
 from ha_masters.wording import listed
@@ -33,8 +35,11 @@ _POOLS = ("compute.instanceGroupManagers.", "compute.instanceTemplates.", "iam.r
 
 
 def services(config: StackConfig) -> tuple[str, ...]:
-    """Returns the APIs that the stack calls."""
+    """Returns the APIs that the stack and its machines call. Cloud KMS must be enabled in the calling service account's
+    project, wherever the key is: https://github.com/getsops/sops/issues/2020.
+    """
     names = ["compute", "iam", "secretmanager", "storage"]
+    uses_keys = config.storage.kms_key or config.etcd.backup.offsite
     if config.api.managed_zone:
         names.append("dns")
     if config.workload_identity:
@@ -45,8 +50,10 @@ def services(config: StackConfig) -> tuple[str, ...]:
         names.append("logging")
     if config.workers or config.managed_prometheus or config.ships_logs:
         names.append("cloudresourcemanager")  # Each takes roles in the project.
-    elif config.storage.kms_key:
-        names.append("cloudresourcemanager")  # The service agents' names contain the project's number.
+    elif uses_keys:
+        names.append("cloudresourcemanager")  # The checks of keys and buckets need the project's number.
+    if uses_keys or config.etcd.recover_from:
+        names.append("cloudkms")
     return tuple(f"{name}.googleapis.com" for name in names)
 
 
@@ -75,8 +82,8 @@ def permissions(config: StackConfig, seen: Seen, wanted: Sequence[str]) -> Itera
     if isinstance(granted, Unasked):
         yield Line("unknown", "permissions", f"Could not check your IAM permissions: {granted.why}.")
         return
-    needed = [each for each in wanted if _needed(each, config)]
-    missing = [each for each in needed if each not in granted and not _by_the_bucket(each, granted)]
+    required = [each for each in wanted if needed(each, config)]
+    missing = [each for each in required if each not in granted and not _by_the_bucket(each, granted)]
     if seen.bucket == "free" and (untested := [each for each in missing if on_bucket(each)]):
         missing = [each for each in missing if each not in untested]
         yield Line(
@@ -102,10 +109,10 @@ def permissions(config: StackConfig, seen: Seen, wanted: Sequence[str]) -> Itera
             "roles that an update needs.",
         )
     else:
-        yield Line("ok", "permissions", f"You have the {len(needed)} permissions that an update needs.")
+        yield Line("ok", "permissions", f"You have the {len(required)} permissions that an update needs.")
 
 
-def _needed(permission: str, config: StackConfig) -> bool:
+def needed(permission: str, config: StackConfig) -> bool:
     """Returns whether an update of this config fails without the permission."""
     if permission == "compute.acceleratorTypes.get":  # Only the zones of GPUs aren't checked then.
         return False
@@ -117,6 +124,8 @@ def _needed(permission: str, config: StackConfig) -> bool:
         return bool(config.storage.kms_key)
     if permission == "compute.snapshotSettings.get":
         return config.storage.regional
+    if permission.startswith("iam.googleapis.com/workloadIdentityPool"):
+        return config.workload_identity
     if permission.startswith("dns."):
         return bool(config.api.managed_zone)
     if permission.startswith(_POOLS):
@@ -181,9 +190,11 @@ def quotas(config: StackConfig, seen: Seen, made: Made) -> Iterator[Line]:
         yield Line(
             "stop",
             "quotas",
-            f"The stack needs {each.needed:g} of the quota {each.metric}, and {each.left:g} are left in "
-            f"{config.region}. Request an increase: "
+            f"The stack needs {each.needed:g} of the quota {each.metric}, and {each.left:g} are left "
+            f"{scope(each.metric, config.region)}. Request an increase: "
             f"https://console.cloud.google.com/iam-admin/quotas?project={config.project}.",
         )
+    if text := unchecked_ssd_quota(config):
+        yield Line("note", "quotas", text)
     if not short:
         yield Line("ok", "quotas", f"Quotas in {config.region} are sufficient.")

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import click
 
-UPDATE_ROLES = ("update", "update-bucket", "update-iam")
+UPDATE_ROLES = ("update", "update-bucket", "update-iam", "update-workload-identity")
 ROLES = {name: Path(__file__).with_name(f"{name}.yaml") for name in ("preview", *UPDATE_ROLES, "kms")}
 
 

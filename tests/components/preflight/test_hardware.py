@@ -8,12 +8,13 @@ from typing import Any
 import pulumi
 import pytest
 
+from ha_masters.checks.health.warnings import warnings
 from ha_masters.checks.preflight import judge, look, program
 from ha_masters.checks.preflight.asked import images
 from ha_masters.checks.preflight.facts import Made, Quota
 from ha_masters.checks.preflight.quotas import shortages
 from ha_masters.checks.preflight.update_quotas import quota_problems
-from ha_masters.config import StackConfig
+from ha_masters.config import ConfigErrors, StackConfig, parse
 from ha_masters.config.attached import GpuSpec
 from ha_masters.lab.simulator.client import Client
 from ha_masters.state.facts import KnownMaster, KnownPool, Standing
@@ -81,3 +82,71 @@ def test_an_existing_pool_is_not_replaced_for_a_gpu_that_its_zone_lacks(
     with pytest.raises(pulumi.RunError, match=f"nvidia-tesla-v100 doesn't exist in {ZONE}"):
         program.admit(standing, wanted)
     program.admit(standing, config(**T4))
+
+
+P100 = {"gpus": {"type": "nvidia-tesla-p100"}}
+WITH_P100 = replace(STANDING, pools=(replace(POOL, gpus=GpuSpec("nvidia-tesla-p100")),))
+
+
+def updated(standing: Standing, **pool: Any) -> StackConfig:
+    pools = [{"name": "ml", "zones": [ZONE], "size": 3, "machineType": "n1-standard-8", **pool}]
+    raw = {"clusterName": "dev", "replicas": [{"name": "m1", "zone": ZONE}], "pools": pools}
+    return parse(raw, region="europe-west1", project="lab-project", accepted=standing.accepted)
+
+
+@pytest.mark.parametrize(
+    ("standing", "pool"),
+    [
+        pytest.param(Standing(), {}, id="a new cluster"),
+        pytest.param(STANDING, {}, id="an existing pool without it"),
+        pytest.param(WITH_P100, {"name": "second"}, id="a second pool"),
+        pytest.param(WITH_P100, {"zones": [ZONE, "europe-west1-c"]}, id="a further zone"),
+    ],
+)
+def test_a_gpu_that_google_has_shut_down_is_rejected(standing: Standing, pool: dict[str, Any]) -> None:
+    with pytest.raises(ConfigErrors, match=r"nvidia-tesla-p100.*shut down on 2026-09-15.*g2-standard-8"):
+        updated(standing, **P100, **pool)
+
+
+def test_a_pool_that_has_a_shut_down_gpu_only_gets_a_warning(cloud: Client) -> None:
+    wanted = updated(WITH_P100, **P100)
+    assert any("shut down nvidia-tesla-p100 on 2026-09-15" in each for each in warnings(wanted, None))
+    lines = judge(wanted, look(wanted, through()))
+    assert [(line.check, line.verdict) for line in lines if line.verdict != "ok"] == [("gpus", "note")]
+    assert cloud.get("zones/us-central1-a/acceleratorTypes/nvidia-tesla-p100").status == 404
+
+
+@pytest.mark.parametrize(("gpu", "warned"), [("t4", True), ("p4", True), ("v100", False)])
+def test_a_deprecated_gpu_gets_a_warning_with_its_date(gpu: str, warned: bool) -> None:
+    found = warnings(config(gpus={"type": f"nvidia-tesla-{gpu}"}), None)
+    assert any("pools.ml.gpus.type" in each and "2027-08-01" in each for each in found) is warned
+
+
+@pytest.mark.usefixtures("cloud")
+def test_check_names_the_local_ssd_quota_that_it_cannot_read() -> None:
+    wanted = config(localSsds=2)
+    seen = look(wanted, through())
+    assert any(each.metric == "LOCAL_SSD_TOTAL_GB" and each.limit > 9e18 for each in seen.quotas)
+    [note] = [line.text for line in judge(wanted, seen) if line.verdict == "note"]
+    assert "LOCAL_SSD_TOTAL_GB_PER_VM_FAMILY isn't checked" in note
+    assert "3000 GB for N1" in note
+
+
+@pytest.mark.parametrize(
+    ("pool", "verdict"), [(T4, "stop"), ({"machineType": "g2-standard-8"}, "stop"), ({}, "ok")]
+)
+def test_an_organization_that_requires_secure_boot_stops_only_gpu_pools(
+    cloud: Client, pool: dict[str, Any], verdict: str
+) -> None:
+    cloud.post("/lab/v1/org-policies", {"compute.requireShieldedVm": {"enforce": True}})
+    wanted = config(**pool)
+    lines = judge(wanted, look(wanted, through()))
+    assert [(line.check, line.verdict) for line in lines if line.verdict != "ok"] == [
+        ("policies", "stop")
+    ] * (verdict == "stop")
+
+
+def test_a_shortage_of_the_global_gpu_quota_names_no_region() -> None:
+    wanted = config(**T4, maxSurge=0, maxUnavailable=1)
+    [text] = quota_problems(STANDING, wanted, ["ml"], {}, [Quota("GPUS_ALL_REGIONS", 0, 0)]).certain
+    assert "left in the whole project" in text

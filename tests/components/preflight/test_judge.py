@@ -9,12 +9,16 @@ import pytest
 from ha_masters.checks.preflight.facts import Image, MachineType, Made, Quota, Unasked
 from ha_masters.checks.preflight.judge import judge
 from ha_masters.checks.preflight.project import OWNER
+from ha_masters.cli.check import permissions
+from tests.components.offsite.vault import OFFSITE
 from tests.components.pins import SHA256
 from tests.components.preflight.projects import ALLOWED, project, stack
+from tests.lab.simulator.customer_keys import KEY
 
 THREE = stack(3)
 TYPE = THREE.replicas[0].machine_type
 IMAGE = THREE.masters.image
+FEDERATED = stack(3, workloadIdentity=True, pools=[{"name": "web", "zones": ["europe-west1-b"], "size": 1}])
 
 
 def test_of_a_project_that_is_ready_everything_is_said_to_be_well() -> None:
@@ -46,6 +50,18 @@ def test_of_a_project_that_is_ready_everything_is_said_to_be_well() -> None:
             "The stack needs 6 of the quota CPUS, and 4 are left in europe-west1. Request an increase: "
 "https://console.cloud.google.com/iam-admin/quotas?project=lab-project.",
             id="quota",
+        ),
+        pytest.param(
+            {"quotas": (Quota("CPUS_ALL_REGIONS", 8, 4),)},
+            "The stack needs 6 of the quota CPUS_ALL_REGIONS, and 4 are left in the whole project (a global quota). "
+            "Request an increase: https://console.cloud.google.com/iam-admin/quotas?project=lab-project.",
+            id="global quota",
+        ),
+        pytest.param(
+            {"quotas": (Quota("STATIC_ADDRESSES", 8, 8), Quota("STATIC_ADDRESSES", 8, 0))},
+            "The stack needs 2 of the quota STATIC_ADDRESSES, and 0 are left in europe-west1. Request an increase: "
+            "https://console.cloud.google.com/iam-admin/quotas?project=lab-project.",
+            id="the project's quota doesn't hide the region's",
         ),
         pytest.param(
             {"images": {IMAGE: None}},
@@ -160,6 +176,25 @@ def test_what_the_config_does_not_use_is_not_asked_for(lacking: str, verdict: st
     assert judge(THREE, seen, wanted=[lacking, "compute.disks.get"])[0].verdict == verdict
 
 
+@pytest.mark.parametrize(
+    ("lacking", "config"),
+    [
+        ("compute.instances.startWithEncryptionKey", stack(3, storage={"kmsKey": KEY})),
+        ("iam.googleapis.com/workloadIdentityPools.create", FEDERATED),
+        ("iam.googleapis.com/workloadIdentityPoolProviders.update", FEDERATED),
+    ],
+)
+def test_a_permission_of_a_feature_is_required_only_with_it(lacking: str, config: Any) -> None:
+    wanted = permissions()
+
+    def line(config: Any) -> Any:
+        seen = project(config, permissions=frozenset(wanted) - {lacking})
+        return next(each for each in judge(config, seen, wanted=wanted) if each.check == "permissions")
+
+    assert (line(config).verdict, line(THREE).verdict) == ("stop", "ok")
+    assert f"you lack {lacking}. " in line(config).text
+
+
 def test_a_bucket_s_own_policy_is_trusted_for_owners_only() -> None:
     wanted = ["resourcemanager.projects.get", "storage.objects.create"]
     role = frozenset({"resourcemanager.projects.get"})
@@ -189,6 +224,8 @@ def test_a_stack_that_stands_has_its_bucket_and_takes_what_is_new_only() -> None
             {"pools": [{"name": "web", "zones": ["europe-west1-b"], "size": 1}]},
             id="a role in the project",
         ),
+        pytest.param("cloudkms", OFFSITE, id="the seal of off-site backups"),
+        pytest.param("cloudkms", {"storage": {"kmsKey": KEY}}, id="the state of the storage key"),
     ],
 )
 def test_an_api_is_asked_for_where_it_is_needed(api: str, more: dict[str, Any]) -> None:
@@ -293,6 +330,12 @@ def test_an_api_is_asked_for_where_it_is_needed(api: str, more: dict[str, Any]) 
         pytest.param(
             THREE, "gcp.restrictNonCmekServices", ({"values": {"deniedValues": ["storage.googleapis.com"]}},), "stop",
             id="own keys",
+        ),
+        pytest.param(FEDERATED, "iam.workloadIdentityPoolProviders", ({"denyAll": True},), "stop", id="no issuer"),
+        pytest.param(THREE, "iam.workloadIdentityPoolProviders", ({"denyAll": True},), "ok", id="none needed"),
+        pytest.param(
+            FEDERATED, "iam.workloadIdentityPoolProviders",
+            ({"values": {"allowedValues": ["is:https://kubernetes.default.svc.cluster.local"]}},), "ok", id="our issuer",
         ),
     ],
 )  # fmt: skip

@@ -171,3 +171,10 @@ def test_organization_policy_names_the_setting_that_satisfies_it(
     policies = {**project(config).policies, constraint: ({"values": values},)}  # type: ignore[dict-item]
     (line,) = (each for each in judge(config, project(config, policies=policies)) if each.check == "policies")
     assert (line.verdict, remedy in line.text) == ("stop" if remedy else "ok", True)
+
+
+def test_a_disabled_api_is_not_reported_as_a_missing_role(cloud: Client) -> None:
+    create_granted_key(cloud.url)
+    cloud.post("/lab/v1/services", {"cloudkms.googleapis.com": False})
+    assert "Enable that API in the cluster's project" in problems()[0]
+    assert "ha-masters roles" not in problems()[0]

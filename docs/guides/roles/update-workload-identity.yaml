@@ -1,0 +1,1 @@
+../../../ha_masters/cli/roles/update-workload-identity.yaml
