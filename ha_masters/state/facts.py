@@ -57,6 +57,8 @@ class KnownMaster:
     control_plane: Mapping[str, Any] = field(default_factory=dict)
     network_project: str = ""
     security: Mapping[str, Any] = field(default_factory=dict)
+    recorded_control_plane: Mapping[str, Any] = field(default_factory=dict)
+    """The `control_plane` with which it last served. Empty also if 0.3.0 or earlier wrote the gate."""
 
     @property
     def name(self) -> str:

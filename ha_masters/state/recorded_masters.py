@@ -96,6 +96,7 @@ def _master(outputs: Outputs, ready: Mapping[Any, Outputs]) -> KnownMaster | Non
         settled=gate.get("configHash", metadata.get(attributes.CONFIG_HASH))
         == metadata.get(attributes.CONFIG_HASH),
         recorded=settings(gate.get("served") or {}),
+        recorded_control_plane=told(gate.get("served") or {}, attributes.CONTROL_PLANE),
         config_hash=metadata.get(attributes.CONFIG_HASH, ""),
         agent=metadata.get(attributes.AGENT_SHA256, ""),
         startup_script=metadata.get(attributes.STARTUP_SCRIPT, ""),
