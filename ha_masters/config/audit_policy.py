@@ -27,12 +27,12 @@ _GROUP = re.compile(r"\*|(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z
 
 
 def read_policy(value: object) -> Mapping[str, Any]:
-    """Returns the policy without apiVersion and kind, which are optional. Raises Refused."""
+    """Returns the policy without apiVersion, kind and metadata, which are optional. Raises Refused."""
     policy = _object(value, "", "Write its rules below it: policy: {rules: [{level: Metadata}]}")
     for key, expected in _HEAD.items():
         if policy.get(key, expected) != expected:
             raise Refused(f"has {key} {policy[key]}", f"Write {expected}, or leave it out")
-    found = {key: item for key, item in policy.items() if key not in _HEAD}
+    found = {key: item for key, item in policy.items() if key not in (*_HEAD, "metadata")}
     _known(found, _POLICY, "")
     if not found.get("rules"):
         raise Refused("has no rules, so that nothing would be logged", "Write one, such as {level: Metadata}")

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import partial
 from ipaddress import IPv4Network
+from urllib.parse import urlsplit
 
 from ha_masters.config import values
 from ha_masters.config.errors import HIDDEN, Refused
@@ -18,6 +19,9 @@ _HOST = r"[a-z0-9](?:[-.a-z0-9]{0,251}[a-z0-9])?"
 _PORT = r":(?P<port>[1-9]\d{0,4})"
 _REGISTRY = re.compile(rf"{_HOST}(?:{_PORT})?")
 _MIRROR = re.compile(rf"https?://{_HOST}(?:{_PORT})?(?P<path>(?:/[\w.-]+)*)", re.ASCII)
+_DOCKER_HUB = ("index.docker.io", "registry-1.docker.io")
+"""Other names of Docker Hub. containerd looks up the mirrors of its images as `docker.io`."""
+
 _PROXY = re.compile(rf"http://{_HOST}{_PORT}")
 
 
@@ -70,7 +74,8 @@ def read_mirrors(section: Section) -> Mapping[str, tuple[str, ...]]:
                 registry, Refused(wrong, "Remove it: VMs reach those through Private Google Access")
             )
         else:
-            found[registry] = section.read(registry, _mirrors, ())
+            name = "docker.io" if registry in _DOCKER_HUB else registry
+            found[name] = tuple(dict.fromkeys((*found.get(name, ()), *section.read(registry, _mirrors, ()))))
     return found
 
 
@@ -79,7 +84,15 @@ def _mirrors(value: object) -> tuple[str, ...]:
     urls = tuple(_url(_MIRROR, "a mirror", example, url) for url in listed(value, f"[{example}]"))
     if not urls or len(set(urls)) < len(urls):
         raise Refused("is empty, or names a mirror twice", "List each mirror once")
-    return urls
+    return tuple(map(_with_api_prefix, urls))
+
+
+def _with_api_prefix(url: str) -> str:
+    """Google's registries serve a repository below `/v2/`, and containerd would append that to the repository's path."""
+    parts = urlsplit(url)
+    if is_google_registry(parts.hostname or "") and parts.path and not f"{parts.path}/".startswith("/v2/"):
+        return parts._replace(path=f"/v2{parts.path}").geturl()
+    return url
 
 
 def _has_credentials(section: Section, key: str) -> bool:

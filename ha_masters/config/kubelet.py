@@ -6,8 +6,10 @@ invalid value, so both are rejected here. The rules are those of kubernetes, pkg
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Callable, Mapping
+from decimal import Decimal
 from difflib import get_close_matches
 from typing import Any, Final
 
@@ -21,8 +23,14 @@ DEFAULT_PODS: Final = 110
 MOST_PODS: Final = 250
 """Each node has a /24 for its pods."""
 
-_BYTES = re.compile(r"([1-9]\d{0,5})(Mi|Gi)")
-_CPU = re.compile(r"([1-9]\d{0,5})(m?)")
+_QUANTITY = re.compile(r"(\d{1,18}(?:\.\d{0,9})?|\.\d{1,9})([KMGT]i|[mkMGT]|[eE]\d{1,2})?", re.ASCII)
+_FACTORS: Final = {
+    "m": Decimal("0.001"),
+    **{unit: Decimal(1000**power) for power, unit in enumerate(("", "k", "M", "G", "T"))},
+    **{unit: Decimal(1024**power) for power, unit in enumerate(("Ki", "Mi", "Gi", "Ti"), 1)},
+}
+"""https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/"""
+
 _PERCENT = re.compile(r"\d{1,2}(\.\d+)?%")
 _NAMESPACED = re.compile(
     r"(kernel\.(shm|msg)[a-z_]*\*?|kernel\.sem|(fs\.mqueue|net)\.[a-z0-9_.-]*[a-z0-9_*])"
@@ -49,12 +57,33 @@ _ELSEWHERE: Final = {
 
 def mebibytes(quantity: str) -> int:
     """Returns a quantity that was accepted here in MiB; 0 for a percentage."""
-    found = _BYTES.fullmatch(quantity)
-    return int(found[1]) * (1024 if found[2] == "Gi" else 1) if found else 0
+    return math.ceil(_amount(quantity) / _FACTORS["Mi"])
 
 
 def millicores(quantity: str) -> int:
-    return int(quantity[:-1]) if quantity.endswith("m") else int(quantity) * 1000
+    return math.ceil(_amount(quantity) * 1000)
+
+
+def _amount(quantity: str) -> Decimal:
+    """Returns 0 for what is no quantity."""
+    found = _QUANTITY.fullmatch(quantity)
+    if not found:
+        return Decimal(0)
+    unit = found[2] or ""
+    return Decimal(found[1]) * _FACTORS[unit] if unit in _FACTORS else Decimal(quantity)
+
+
+def _quantity(what: str, least: str, example: str) -> Reader:
+    def read(value: object) -> str:
+        if not _QUANTITY.fullmatch(str(value)):
+            raise Refused(f"is not {what}", f"Write a value such as {example}")
+        if _amount(str(value)) < _amount(least):
+            raise Refused(
+                f"is less than {least}, the smallest supported value", f"Write a value such as {example}"
+            )
+        return str(value)
+
+    return read
 
 
 def _like(what: str, example: str, *patterns: re.Pattern[str]) -> Reader:
@@ -74,8 +103,19 @@ def _duration(minimum: str, maximum: str) -> Reader:
     return read
 
 
-_size = _like("a size in Mi or Gi", "500Mi", _BYTES)
-_threshold = _like("a size or a percentage", "500Mi or 10%", _BYTES, _PERCENT)
+def _threshold(value: object) -> str:
+    if _PERCENT.fullmatch(str(value)):
+        return str(value)
+    return _quantity("a size or a percentage", "1Mi", "500Mi or 10%")(value)
+
+
+def _count(value: object) -> str:
+    if _PERCENT.fullmatch(str(value)):
+        return str(value)
+    return _quantity("a number or a percentage", "1", "1000 or 5%")(value)
+
+
+_size = _quantity("a size with a unit such as Mi or Gi", "1Mi", "500Mi")
 _sysctl = _like("a sysctl that pods have for themselves", "net.core.somaxconn or kernel.msg*", _NAMESPACED)
 
 
@@ -83,16 +123,18 @@ def _unsafe_sysctls(value: object) -> list[str]:
     return sorted({_sysctl(each) for each in listed(value, "[net.core.somaxconn]")})
 
 
+_THRESHOLDS: Final = {each: _count if re.search("inodes|pid", each) else _threshold for each in _SIGNALS}
+
 FIELDS: Final[Mapping[str, Reader | Mapping[str, Reader]]] = {
     "maxPods": values.whole(16, MOST_PODS, "pods"),
     "podPidsLimit": values.whole(100, 4_194_304, "processes"),
     "systemReserved": {
-        "cpu": _like("an amount of CPU", "200m or 1", _CPU),
+        "cpu": _quantity("an amount of CPU", "1m", "200m or 0.5"),
         "memory": _size,
         "ephemeral-storage": _size,
     },
-    "evictionHard": dict.fromkeys(_SIGNALS, _threshold),
-    "evictionSoft": dict.fromkeys(_SIGNALS, _threshold),
+    "evictionHard": _THRESHOLDS,
+    "evictionSoft": _THRESHOLDS,
     "evictionSoftGracePeriod": dict.fromkeys(_SIGNALS, _duration("1s", "1h")),
     "evictionMaxPodGracePeriod": values.whole(0, 3_600, "seconds"),
     "cpuManagerPolicy": values.one_of("none", "static"),

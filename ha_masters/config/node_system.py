@@ -52,7 +52,7 @@ def _value(value: object) -> str:
 
 def startup_script(value: object) -> str:
     script = values.text(value)
-    if not script.startswith("#!/"):
+    if not re.match(r"#![ \t]*/", script):
         raise Refused("names no interpreter", "Write the script itself, and begin it with #!/bin/bash")
     if "\r\n" in script:
         raise Refused("has Windows line endings", "Convert them to Unix line endings")

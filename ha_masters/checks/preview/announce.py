@@ -8,6 +8,7 @@ from ha_masters.checks.edits.findings import Findings
 from ha_masters.checks.edits.rollout import rollout
 from ha_masters.checks.edits.trial_upgrade import pending_trial
 from ha_masters.checks.preview.description import describe
+from ha_masters.checks.preview.side_effects import side_effects
 from ha_masters.checks.preview.sizing import sizing_warnings
 from ha_masters.checks.prices.bill import told
 from ha_masters.checks.prices.table import prices
@@ -45,8 +46,8 @@ def plan(standing: Standing, config: StackConfig, edits: Findings) -> str:
 
 
 def warnings(standing: Standing, config: StackConfig) -> list[str]:
-    """Returns unknown machine families, and what is too small for the pools."""
-    return [*_unknown_machines(standing, config), *sizing_warnings(config)]
+    """Returns unknown machine families, what is too small for the pools, and harmful side effects."""
+    return [*_unknown_machines(standing, config), *sizing_warnings(config), *side_effects(config)]
 
 
 def _unknown_machines(standing: Standing, config: StackConfig) -> list[str]:
