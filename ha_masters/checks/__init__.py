@@ -1,1 +1,1 @@
-"""What a run finds out before it registers a resource. `outlook` calls the others."""
+"""What a run finds out before it registers a resource. `outlook` has the list of checks."""

@@ -1,11 +1,13 @@
-"""What a run checks before it registers any resource: the last state, the present state, and the config."""
+"""The one list of checks. Previews and updates run it before they register a resource; so do `check` and `selftest`."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Final
 
-from ha_masters.checks import edits, preflight, restore, workloads
+from ha_masters.checks import edits, restore, workloads
 from ha_masters.checks.edits.rollout import each_takes
 from ha_masters.checks.firewall import program as firewall
 from ha_masters.checks.health import Present, Told, Unseen, announce_now, down, go_on, look_now
@@ -13,13 +15,19 @@ from ha_masters.checks.health.authorities import keep_trusted
 from ha_masters.checks.health.encryption import keep_readable
 from ha_masters.checks.health.ledger import announce_ledger, keep_expected
 from ha_masters.checks.health.versions import keep_startable
-from ha_masters.checks.preflight.offsite import check_offsite
-from ha_masters.checks.preflight.update_quotas import check_update_quotas
+from ha_masters.checks.preflight.checklist import Check, Subject, enforce, findings
+from ha_masters.checks.preflight.features import NEW_FEATURES
+from ha_masters.checks.preflight.line import Line
+from ha_masters.checks.preflight.offsite import OFFSITE
+from ha_masters.checks.preflight.program import PROJECT_CHECKS
+from ha_masters.checks.preflight.update_quotas import UPDATE_QUOTAS
 from ha_masters.checks.preview.announce import announce
 from ha_masters.checks.rehearsal import rehearse
 from ha_masters.checks.restore.recovery import Recovery, admit_recovery
 from ha_masters.config import StackConfig
 from ha_masters.gates.measured import Minutes
+from ha_masters.google.running import google
+from ha_masters.google.transport import Google
 from ha_masters.node.contract.restore import Restore
 from ha_masters.state.facts import Standing
 
@@ -47,31 +55,97 @@ class Outlook:
         return self.standing.disks.keys() - self.standing.identities
 
 
-def outlook(standing: Standing, config: StackConfig) -> Outlook:
-    """Prints the plan and the present state in previews. Raises RunError, with the reason and a way that works, if the edit
-    is impossible, or if the provider can sign in to Google and this program can't. It only reads, except to request a
-    rehearsal.
+@dataclass
+class Update(Subject):
+    """Also holds what the checks find out and the program needs afterwards."""
+
+    edit: edits.Findings = field(default_factory=edits.Findings)
+    restore: Restore | None = None
+    recovery: Recovery = field(default_factory=Recovery)
+
+    @cached_property
+    def now(self) -> Present | Unseen | None:
+        return look_now(self.standing.masters, self.config)
+
+
+def _in_program(name: str, admit: Callable[[Update], None]) -> Check[Update]:
+    """Returns a check that needs Pulumi: the refreshed state with its secrets, or the provider's lookups. `admit` raises
+    RunError to reject. `ha-masters check` gets its result from a preview.
     """
-    found = edits.admit(standing, config)
-    announce(standing, config, edits=found)
-    workloads.announce(standing, config, found.replaced_pools)
-    restored = restore.admit(config)
-    recovery = admit_recovery(standing, config)
-    check_offsite(standing, config)
-    preflight.admit(standing, config)
-    firewall.admit(standing, config)
-    check_update_quotas(standing, config, found.replaced_pools)
-    now = look_now(standing.masters, config)
+
+    def find(update: Update) -> Iterable[Line]:
+        if not update.command:
+            admit(update)
+        return ()
+
+    return Check(name, find)
+
+
+def _edit(update: Update) -> None:
+    update.edit = edits.admit(update.standing, update.config)
+    update.replaced_pools = update.edit.replaced_pools
+    announce(update.standing, update.config, edits=update.edit)
+
+
+def _workloads(update: Update) -> None:
+    workloads.announce(update.standing, update.config, update.replaced_pools)
+
+
+def _restore(update: Update) -> None:
+    update.restore = restore.admit(update.config)
+
+
+def _recovery(update: Update) -> None:
+    update.recovery = admit_recovery(update.standing, update.config)
+
+
+def _firewall(update: Update) -> Iterator[Line]:
+    rejected, warnings = firewall.problems(update.standing, update.config, update.connect)
+    yield from (Line("stop", "firewall", each) for each in rejected)
+    yield from (Line("note", "firewall", each) for each in warnings)
+
+
+def _versions(update: Update) -> None:
+    standing, config = update.standing, update.config
+    with_gone = look_now((*standing.masters, *standing.gone), config) if standing.gone else update.now
+    keep_startable(with_gone, standing, config)
+
+
+CHECKS: Final[tuple[Check[Update], ...]] = (
+    _in_program("config change", _edit),
+    _in_program("workloads", _workloads),
+    _in_program("restore", _restore),
+    _in_program("recovery", _recovery),
+    OFFSITE,
+    *PROJECT_CHECKS,
+    NEW_FEATURES,
+    Check("firewall", _firewall, firewall.TITLE, firewall.END),
+    UPDATE_QUOTAS,
+    _in_program("encryption keys", lambda update: keep_readable(update.now, update.standing, update.config)),
+    _in_program("authorities", lambda update: keep_trusted(update.now, update.standing, update.config)),
+    _in_program("versions", _versions),
+)
+
+
+def check_all(standing: Standing, config: StackConfig, session: Google) -> list[Line]:
+    """Runs the list for a command, outside Pulumi. It only reads, and never raises."""
+    session.sign_in()
+    return findings(CHECKS, Update(standing, config, lambda: session, preview=True, command=True))
+
+
+def outlook(standing: Standing, config: StackConfig) -> Outlook:
+    """Prints the plan and the present state in previews. Raises RunError with every check's rejection. It only reads,
+    except to request a rehearsal once all checks have passed.
+    """
+    update = Update(standing, config, google)
+    enforce(CHECKS, update)
+    now, notes = update.now, update.edit.notes
     if now is not None:
         moves = standing.identities != {replica.identity for replica in config.replicas}
-        announce_ledger(config, changes=moves or bool(found.notes))
-    keep_readable(now, standing, config)
-    keep_trusted(now, standing, config)
-    with_gone = look_now((*standing.masters, *standing.gone), config) if standing.gone else now
-    keep_startable(with_gone, standing, config)
+        announce_ledger(config, changes=moves or bool(notes))
     rehearse(now, standing, config)
-    expected = None if now is None else each_takes(found.notes)
-    return Outlook(standing, now, announce_now(now, config), restored, expected, recovery)
+    expected = None if now is None else each_takes(notes)
+    return Outlook(standing, now, announce_now(now, config), update.restore, expected, update.recovery)
 
 
 def prepare_gates(before: Outlook, config: StackConfig) -> None:

@@ -1,4 +1,4 @@
-"""Checks whether the project is ready for `pulumi up`. It changes nothing.
+"""Checks whether the project and the stack are ready for `pulumi up`. It ends with a preview, and changes nothing.
 
 Exit status: 0 if nothing prevents an update, 1 if an update would fail, 2 if that isn't known.
 """
@@ -6,20 +6,21 @@ Exit status: 0 if nothing prevents an update, 1 if an update would fail, 2 if th
 from __future__ import annotations
 
 import json
+import re
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path
 
 import click
-import yaml
 
-from ha_masters.checks.preflight import Line, artifacts, grants, judge, look, made, worst_first
-from ha_masters.checks.preflight.kms_key import key_lines
-from ha_masters.checks.preflight.snapshot_location import snapshot_lines
-from ha_masters.cli.engine import Engine, State, provider
+from ha_masters.checks.outlook import check_all
+from ha_masters.checks.preflight import Line, artifacts, worst_first
+from ha_masters.checks.preflight.checklist import UNCHANGED
+from ha_masters.checks.preflight.roles import update_permissions
+from ha_masters.cli.engine import Engine, EngineError, State, provider
 from ha_masters.cli.invocation import cluster_option, invoke, stack_option
-from ha_masters.cli.roles import ROLES, UPDATE_ROLES
+from ha_masters.cli.roles import ROLES
 from ha_masters.cli.selection import UNREADABLE, selected
 from ha_masters.config import StackConfig, parse
 from ha_masters.config.load import NAMESPACE, keys_in, namespace_of
@@ -29,6 +30,8 @@ from ha_masters.state.facts import Standing
 from ha_masters.state.recorded import standing_of
 
 ROLE = ROLES["update"]
+DEADLINE_SECONDS = 900.0
+_EXIT = re.compile(r"^error: an unhandled error occurred: Program exited.*$", re.MULTILINE)
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -46,7 +49,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     help="Also download what the machines will download, and compare the digests (about 250 MB).",
 )
 def cli(stack: str | None, cluster_name: str | None, as_json: bool, download: bool) -> int:
-    engine = Engine(stack)
+    engine = Engine(stack, DEADLINE_SECONDS)
     try:
         settings = engine.config()
         google = shared(provider(settings))
@@ -54,21 +57,29 @@ def cli(stack: str | None, cluster_name: str | None, as_json: bool, download: bo
     except UNREADABLE as error:
         print(error, file=sys.stderr)
         return 2
-    config, standing, wanted = cluster.config, cluster.standing, permissions()
-    google.sign_in()
-    seen, there = look(config, google, wanted), made(standing)
-    granted = grants.wanted(config, there)
-    lines = worst_first(
-        [
-            *judge(config, seen, there, wanted),
-            *grants.judge(granted, grants.find(config, google, granted)),
-            *key_lines(standing, config, google),
-            *snapshot_lines(config, google),
-            *(artifacts.lines(config, google, _progress) if download else ()),
-        ]
-    )
+    lines = check_all(cluster.standing, cluster.config, google)
+    lines += _previewed(engine, lines)
+    if download:
+        lines += artifacts.lines(cluster.config, google, _progress)
+    lines = worst_first(lines)
     print(json.dumps([asdict(line) for line in lines], indent=2) if as_json else table(lines))
     return status(lines)
+
+
+def _previewed(engine: Engine, found: Sequence[Line]) -> list[Line]:
+    """Returns the preview's rejections that aren't `found` yet. Only the program knows its arguments, the stack's file,
+    its add-ons and the state's secrets.
+    """
+    try:
+        engine.preview()
+    except EngineError as error:
+        stops = [line.text for line in found if line.verdict == "stop"]
+        output = _EXIT.sub("", str(error).partition("\n")[2])
+        paragraphs = (each.strip() for each in output.split("\n\n"))
+        others = [each for each in paragraphs if each and not any(text in each for text in stops)]
+        texts = [each.removeprefix("error: ").removesuffix(UNCHANGED).strip() for each in others]
+        return [Line("stop", "preview", each) for each in texts or ([] if stops else [str(error)])]
+    return [Line("ok", "preview", "`pulumi preview` accepts the stack.")]
 
 
 def stack_config(settings: Mapping[str, str], standing: Standing) -> StackConfig:
@@ -92,8 +103,7 @@ def last_state(state: State) -> Standing:
 
 def permissions() -> list[str]:
     """Returns the permissions of the roles for updates."""
-    roles = (yaml.safe_load(ROLES[name].read_text(encoding="utf-8")) for name in UPDATE_ROLES)
-    return [permission for role in roles for permission in role["includedPermissions"]]
+    return list(update_permissions())
 
 
 def _progress(text: str) -> None:
@@ -102,7 +112,8 @@ def _progress(text: str) -> None:
 
 def table(lines: Sequence[Line]) -> str:
     width = max(len(line.check) for line in lines)
-    rows = [f"{line.verdict:<7}  {line.check:<{width}}  {line.text}" for line in lines]
+    indent = "\n" + " " * (width + 11)
+    rows = [f"{line.verdict:<7}  {line.check:<{width}}  {line.text}".replace("\n", indent) for line in lines]
     return "\n".join([*rows, "", _summary(lines)])
 
 

@@ -115,6 +115,25 @@ def test_check_and_adopt_reject_the_name_of_another_stacks_cluster(project, clou
     }
 
 
+def test_check_adds_the_previews_other_rejections(project, cloud, capsys):  # noqa: F811
+    (project / "preview.json").write_text(json.dumps(preview()))
+    assert main(["check", "--cluster", "prod"]) == 0
+    cloud.post("/lab/v1/services", {"iam.googleapis.com": False})
+    capsys.readouterr()
+    assert main(["check", "--cluster", "prod", "--json"]) == 1
+    known = json.loads(capsys.readouterr().out)[0]["text"]
+
+    error = {
+        "severity": "error",
+        "message": f"error: {known}\n\nAn add-on is invalid. Nothing was changed.\n",
+    }
+    (project / "preview.json").write_text(json.dumps({"diagnostics": [error]}))
+    (project / "pulumi").write_text(PULUMI.replace("cat preview.json", "cat preview.json; exit 1"))
+    assert main(["check", "--cluster", "prod", "--json"]) == 1
+    stops = [each["text"] for each in json.loads(capsys.readouterr().out) if each["verdict"] == "stop"]
+    assert stops == [known, "An add-on is invalid."]
+
+
 def test_adopt_compares_each_resource_with_its_own_cluster():
     disks = [resource(OURS + DISK, f"{name}.m1-b-data", zone="b") for name in ("prod", "prod-eu")]
     for disk in disks:

@@ -138,8 +138,7 @@ def test_no_answer_stops_the_update(update: Update, monkeypatch: pytest.MonkeyPa
 
 
 def test_it_is_among_the_checks_before_any_resource(monkeypatch: pytest.MonkeyPatch) -> None:
-    for name in ("edits", "announce", "workloads", "restore", "preflight", "check_update_quotas"):
-        monkeypatch.setattr(outlook, name, MagicMock())
+    monkeypatch.setattr(outlook, "CHECKS", ())
     monkeypatch.setattr(outlook, "look_now", lambda *_: None)
     with pytest.raises(pulumi.RunError, match="cannot be rehearsed"):
         outlook.outlook(masters(OLD), replace(plain(), upgrade_rehearsal="required"))

@@ -5,6 +5,7 @@ A rule that the cluster already relied on doesn't stop an update, which may be a
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 
 import pulumi
@@ -15,11 +16,13 @@ from ha_masters.config.resource_names import Names
 from ha_masters.google.compute import Compute
 from ha_masters.google.running import google
 from ha_masters.google.side_by_side import side_by_side, why
-from ha_masters.google.transport import READ_DEADLINE_SECONDS
+from ha_masters.google.transport import READ_DEADLINE_SECONDS, Google
 from ha_masters.render.firewall_rules import required
 from ha_masters.state.facts import Standing
 
 GUIDE = "docs/guides/shared-vpc.md"
+TITLE = "network.firewall is external, and this update needs rules in {config.network.network}:"
+END = f"See {GUIDE}. Nothing was changed."
 
 
 def network_rules(compute: Compute, config: StackConfig) -> NetworkRules:
@@ -36,17 +39,23 @@ def network_rules(compute: Compute, config: StackConfig) -> NetworkRules:
 
 def admit(standing: Standing, config: StackConfig) -> None:
     """Raises RunError if a new or changed rule isn't in effect, or can't be verified for an existing cluster."""
-    if not config.network.external_firewall or "network.network" in config.deferred:
-        return
-    read = partial(network_rules, Compute(google()), config)
-    network = side_by_side({"rules": read}, READ_DEADLINE_SECONDS)["rules"]
-    rejected, warnings = judge(standing, config, network)
+    rejected, warnings = problems(standing, config, google)
     for warning in warnings:
         pulumi.log.warn(warning)
     if rejected:
-        title = f"network.firewall is external, and this update needs rules in {config.network.network}:"
-        lines = [title, *(f"  - {each}" for each in rejected), f"See {GUIDE}. Nothing was changed."]
-        raise pulumi.RunError("\n".join(lines))
+        raise pulumi.RunError(
+            "\n".join([TITLE.format(config=config), *(f"  - {each}" for each in rejected), END])
+        )
+
+
+def problems(
+    standing: Standing, config: StackConfig, connect: Callable[[], Google]
+) -> tuple[list[str], list[str]]:
+    """Reads the rules, and returns what `judge` does."""
+    if not config.network.external_firewall or "network.network" in config.deferred:
+        return [], []
+    read = partial(network_rules, Compute(connect()), config)
+    return judge(standing, config, side_by_side({"rules": read}, READ_DEADLINE_SECONDS)["rules"])
 
 
 def judge(

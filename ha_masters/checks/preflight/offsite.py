@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-import pulumi
-
+from ha_masters.checks.preflight.checklist import UNCHANGED, Check, Subject, enforce
+from ha_masters.checks.preflight.line import Line
 from ha_masters.config import StackConfig
 from ha_masters.config.offsite import GUIDE
 from ha_masters.config.resource_names import Names
@@ -19,22 +19,30 @@ Doc = Mapping[str, Any]
 
 def check_offsite(standing: Standing, config: StackConfig) -> None:
     """Raises RunError if no copy could be made. Warns if copies could be lost together with the cluster."""
+    enforce([OFFSITE], Subject(standing, config, google))
+
+
+def _find(subject: Subject) -> Iterator[Line]:
+    config = subject.config
     spec = config.etcd.backup.offsite
-    if not spec or spec == standing.offsite:
+    if not spec or spec == subject.standing.offsite:
         return
-    session = google()
+    session = subject.connect()
     try:
         bucket = session.found(session.url("storage", f"b/{spec.bucket}"))
         key = session.found(session.url("kms", spec.kms_key))
         project = session.found(session.url("resource_manager", f"projects/{config.project}")) or {}
     except OSError as error:
-        pulumi.log.warn(f"Could not check {KEY}: {error}")
+        yield Line("unknown", OFFSITE.name, f"Could not check {KEY}: {error}")
         return
     if problems := list(rejections(config, bucket, key)):
-        raise pulumi.RunError("\n".join([*problems, f"Nothing was changed. See {GUIDE}."]))
-    if pulumi.runtime.is_dry_run():
+        yield from (Line("stop", OFFSITE.name, each) for each in problems)
+    elif subject.preview:
         for warning in warnings(config, bucket or {}, str(project.get("projectNumber"))):
-            pulumi.log.warn(f"{warning} See {GUIDE}.")
+            yield Line("note", OFFSITE.name, f"{warning} See {GUIDE}.")
+
+
+OFFSITE: Check[Subject] = Check("off-site", _find, end=f"{UNCHANGED} See {GUIDE}.")
 
 
 def rejections(config: StackConfig, bucket: Doc | None, key: Doc | None) -> Iterator[str]:

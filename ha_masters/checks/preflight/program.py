@@ -1,23 +1,25 @@
-"""Runs the checks in a stack's first preview, and refuses an edit after which the API's address wouldn't be served."""
+"""The checks of the project: the cluster's name, its key, its network, its machines, and the survey of everything."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from functools import partial
+from typing import Final
 
 import pulumi
 
 from ha_masters.checks.health.image_age import old_images
+from ha_masters.checks.preflight import grants
 from ha_masters.checks.preflight.asked import checks_subnetwork, images, machine_types
-from ha_masters.checks.preflight.facts import Image, Made, Rule, Subnetwork, Unasked
+from ha_masters.checks.preflight.checklist import Check, Subject, enforce
+from ha_masters.checks.preflight.facts import Image, Made, Rule, Unasked
 from ha_masters.checks.preflight.hardware import gpu_types, offered
 from ha_masters.checks.preflight.judge import judge
-from ha_masters.checks.preflight.kms_key import admit_key
+from ha_masters.checks.preflight.kms_key import STATE, key_lines
 from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.look import (
     DEADLINE_SECONDS,
-    look,
     look_at_subnetwork,
     look_for,
     look_for_gpus,
@@ -25,6 +27,7 @@ from ha_masters.checks.preflight.look import (
 )
 from ha_masters.checks.preflight.ownership import name_conflict
 from ha_masters.checks.preflight.policies import PROTOCOL_FORWARDING, applying
+from ha_masters.checks.preflight.roles import update_permissions
 from ha_masters.checks.preflight.snapshot_location import snapshot_lines
 from ha_masters.checks.preflight.subnetwork import faults
 from ha_masters.checks.preflight.supply import unmakeable
@@ -43,30 +46,7 @@ def admit(standing: Standing, config: StackConfig) -> None:
 
     The caller's permissions aren't checked: in a pull request it can only read.
     """
-    _reject_foreign_name(standing, config)
-    admit_key(standing, config)
-    if config.storage.regional and pulumi.runtime.is_dry_run():
-        _tell(snapshot_lines(config, google()))
-    first = not standing.lives and pulumi.runtime.is_dry_run()
-    seen = look(config, google()) if first else None
-    behind = standing.balanced or standing.internal == ONLY
-    if not config.load_balanced and (behind or not standing.lives):
-        _keep_served(config, seen.policies if seen else _protocol_forwarding(config))
-    if not standing.lives and checks_subnetwork(config):
-        _keep_ranges(config, seen.subnetwork if seen else look_at_subnetwork(config, google()))
-    if not standing.lives and config.network_project != config.project:
-        _keep_attached(config)
-    if seen:
-        _tell(judge(config, seen, made(standing)))
-        dated = {
-            name: each.created
-            for name, each in seen.images.items()
-            if isinstance(each, Image) and each.created
-        }
-        for warning in old_images(config, dated, datetime.now(UTC)):
-            pulumi.log.warn(warning)
-    if standing.lives:
-        _keep_makeable(standing, config)
+    enforce(PROJECT_CHECKS, Subject(standing, config, google))
 
 
 def made(standing: Standing) -> Made:
@@ -83,31 +63,44 @@ def made(standing: Standing) -> Made:
     )
 
 
-def _reject_foreign_name(standing: Standing, config: StackConfig) -> None:
+def _name(subject: Subject) -> Iterator[Line]:
     """Also runs in updates, because `--skip-preview` skips the first preview. An unreadable bucket doesn't stop the run:
     Google still rejects a second resource of the same name.
     """
-    check = partial(name_conflict, google(), Names(config.cluster_name, config.project), standing)
+    names = Names(subject.config.cluster_name, subject.config.project)
+    check = partial(name_conflict, subject.connect(), names, subject.standing)
     conflict = side_by_side({"bucket": check}, DEADLINE_SECONDS)["bucket"]
     if isinstance(conflict, Exception):
         pulumi.log.debug(f"Could not check whether the cluster name is in use: {why(conflict)}")
     elif conflict:
-        raise pulumi.RunError(f"{conflict} Nothing was changed.")
+        yield Line("stop", "bucket", conflict)
 
 
-def _protocol_forwarding(config: StackConfig) -> dict[str, tuple[Rule, ...] | Unasked]:
-    through = google()
-    calls = {name: partial(rules_of, through, config, name) for name in PROTOCOL_FORWARDING}
-    found = side_by_side(calls, DEADLINE_SECONDS)
-    return {
-        name: Unasked(why(rules)) if isinstance(rules, Exception) else rules for name, rules in found.items()
-    }
-
-
-def _keep_served(config: StackConfig, policies: Mapping[str, tuple[Rule, ...] | Unasked]) -> None:
-    """Raises RunError if the API's address would lose its load balancer, and the organization forbids the rule that replaces
-    it. Google would refuse that rule only after the old one is deleted.
+def _key(subject: Subject) -> Iterator[Line]:
+    """An update of an existing cluster also stops if the key's state is unknown, because the program can't see whether
+    `--replace` was given.
     """
+    if not subject.config.storage.kms_key or "storage.kmsKey" in subject.config.deferred:
+        return
+    strict = subject.standing.lives and not subject.preview
+    for line in key_lines(subject.standing, subject.config, subject.connect()):
+        stops = strict and (line.verdict, line.check) == ("unknown", STATE)
+        yield Line("stop", STATE, line.text) if stops else line
+
+
+def _snapshots(subject: Subject) -> list[Line]:
+    return snapshot_lines(subject.config, subject.connect()) if subject.preview else []
+
+
+def _address(subject: Subject) -> Iterator[Line]:
+    """Stops if the API's address would lose its load balancer, and the organization forbids the rule that replaces it.
+    Google would refuse that rule only after the old one is deleted.
+    """
+    standing, config = subject.standing, subject.config
+    behind = standing.balanced or standing.internal == ONLY
+    if config.load_balanced or (standing.lives and not behind):
+        return
+    policies = subject.survey.policies if subject.survey else _protocol_forwarding(subject)
     for constraint in applying(config):
         if constraint.name not in PROTOCOL_FORWARDING:
             continue
@@ -115,65 +108,111 @@ def _keep_served(config: StackConfig, policies: Mapping[str, tuple[Rule, ...] | 
         if isinstance(rules, Unasked):
             pulumi.log.debug(f"The organization policy {constraint.name} can't be read: {rules.why}")
         elif constraint.permits(rules, config) is False:
-            raise pulumi.RunError(
+            yield Line(
+                "stop",
+                "api address",
                 'ha-masters:api.loadBalancer: "auto" can\'t serve one master here: the organization policy '
                 f"{constraint.name} forbids forwarding rules that target an instance, so the update would "
-                "fail at its last step. Set api.loadBalancer to always."
+                "fail at its last step. Set api.loadBalancer to always.",
             )
+            return
 
 
-def _keep_ranges(config: StackConfig, found: Subnetwork | Unasked | None) -> None:
-    """Raises RunError if masters would be created with the wrong ranges, which can't be changed later."""
+def _protocol_forwarding(subject: Subject) -> Mapping[str, tuple[Rule, ...] | Unasked]:
+    through = subject.connect()
+    calls = {name: partial(rules_of, through, subject.config, name) for name in PROTOCOL_FORWARDING}
+    found = side_by_side(calls, DEADLINE_SECONDS)
+    return {
+        name: Unasked(why(rules)) if isinstance(rules, Exception) else rules for name, rules in found.items()
+    }
+
+
+def _ranges(subject: Subject) -> Iterator[Line]:
+    """Stops if masters would be created with the wrong ranges, which can't be changed later."""
+    config = subject.config
+    if subject.standing.lives or not checks_subnetwork(config):
+        return
+    found = subject.survey.subnetwork if subject.survey else look_at_subnetwork(config, subject.connect())
     if isinstance(found, Unasked):
-        pulumi.log.warn(f"Could not read the subnetwork {config.network.subnetwork}: {found.why}.")
-    elif wrong := list(faults(config, found)):
-        told = ["The subnetwork doesn't match the config:", *(f"  - {each}" for each in wrong)]
-        raise pulumi.RunError("\n".join([*told, "Nothing was changed."]))
+        text = f"Could not read the subnetwork {config.network.subnetwork}: {found.why}."
+        yield Line("unknown", "subnetwork", text)
+    else:
+        yield from (Line("stop", "subnetwork", each) for each in faults(config, found))
 
 
-def _keep_attached(config: StackConfig) -> None:
-    """Raises RunError unless the cluster's project is a service project of `network.project`."""
-    ask = partial(Compute(google()).document, f"projects/{config.project}/getXpnHost")
+def _shared_vpc(subject: Subject) -> Iterator[Line]:
+    """Stops unless the cluster's project is a service project of `network.project`."""
+    config = subject.config
+    if subject.standing.lives or config.network_project == config.project:
+        return
+    ask = partial(Compute(subject.connect()).document, f"projects/{config.project}/getXpnHost")
     host = side_by_side({"host": ask}, DEADLINE_SECONDS)["host"]
     if isinstance(host, Exception):
-        pulumi.log.warn(f"Could not read the Shared VPC host of {config.project}: {why(host)}.")
+        text = f"Could not read the Shared VPC host of {config.project}: {why(host)}."
+        yield Line("unknown", "shared vpc", text)
     elif (host or {}).get("name") != config.network_project:
-        raise pulumi.RunError(
+        yield Line(
+            "stop",
+            "shared vpc",
             f'network.project: "{config.network_project}" is not the Shared VPC host of {config.project}. Ask a Shared VPC '
             f"Admin to run `gcloud compute shared-vpc associated-projects add {config.project} --host-project "
-            f"{config.network_project}`. Nothing was changed."
+            f"{config.network_project}`.",
         )
 
 
-def _keep_makeable(standing: Standing, config: StackConfig) -> None:
-    """Raises RunError if a machine type, GPU or image that no machine has yet doesn't exist. Google would say so only after
-    a machine is stopped or deleted.
+def _machines(subject: Subject) -> Iterator[Line]:
+    """Stops if a machine type, GPU or image that no machine has yet doesn't exist. Google would say so only after a machine
+    is stopped or deleted.
     """
+    standing, config = subject.standing, subject.config
+    if not standing.lives:
+        return
     types = machine_types(config) - {(each.zone, each.machine_type) for each in standing.masters}
     types -= {(zone, each.machine_type) for each in standing.pools for zone in each.groups}
     names = set(images(config)) - {each.image for each in standing.masters}
     names -= {each.image for each in standing.pools}
     gpus = gpu_types(config) - {(zone, each.gpus.type) for each in standing.pools for zone in each.groups}
-    stops = list(unmakeable(config, *look_for(config, google(), types, names))) if types or names else []
+    if types or names:
+        found = look_for(config, subject.connect(), types, names)
+        yield from (Line("stop", "machines", each) for each in unmakeable(config, *found))
     if gpus:
-        stops += [
-            line.text for line in offered(look_for_gpus(config, google(), gpus)) if line.verdict == "stop"
-        ]
-    if stops:
-        told = [
-            "Cannot create machines with these settings:",
-            *(f"  - {each}" for each in stops),
-            "Nothing was changed.",
-        ]
-        raise pulumi.RunError("\n".join(told))
+        lines = offered(look_for_gpus(config, subject.connect(), gpus))
+        yield from (line for line in lines if line.verdict == "stop")
 
 
-def _tell(lines: list[Line]) -> None:
-    if stops := [line for line in lines if line.verdict == "stop"]:
-        pulumi.log.warn(_told("The update would fail in this project:", stops))
-    if others := [line for line in lines if line.verdict in ("unknown", "note")]:
-        pulumi.log.info(_told("Preflight notes (run `ha-masters check` for details):", others))
+def _survey(subject: Subject) -> list[Line]:
+    if not subject.survey:
+        return []
+    return judge(subject.config, subject.survey, made(subject.standing), update_permissions())
 
 
-def _told(title: str, lines: list[Line]) -> str:
-    return "\n".join([title, *(f"  - {line.text}" for line in lines)])
+def _image_age(subject: Subject) -> Iterator[Line]:
+    seen = subject.survey.images if subject.survey else {}
+    dated = {name: each.created for name, each in seen.items() if isinstance(each, Image) and each.created}
+    if dated:
+        yield from (
+            Line("note", "image", each) for each in old_images(subject.config, dated, datetime.now(UTC))
+        )
+
+
+def _grants(subject: Subject) -> list[Line]:
+    """Only in commands: Pulumi's refresh finds lost grants itself."""
+    if not subject.command:
+        return []
+    wanted = grants.wanted(subject.config, made(subject.standing))
+    return grants.judge(wanted, grants.find(subject.config, subject.connect(), wanted))
+
+
+PROJECT_CHECKS: Final = (
+    Check("bucket", _name),
+    Check("kms key", _key, "Cannot use ha-masters:storage.kmsKey:"),
+    Check("snapshots", _snapshots, advisory=True),
+    Check("api address", _address),
+    Check("subnetwork", _ranges, "The subnetwork doesn't match the config:"),
+    Check("shared vpc", _shared_vpc),
+    Check("machines", _machines, "Cannot create machines with these settings:"),
+    # Advisory, because the same program may enable the APIs first.
+    Check("project", _survey, advisory=True),
+    Check("image", _image_age),
+    Check("grants", _grants),
+)

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-import pulumi
-
+from ha_masters.checks.preflight.checklist import Check, Subject, enforce
 from ha_masters.checks.preflight.facts import MachineType, Made, Quota, Unasked
 from ha_masters.checks.preflight.hardware import certain_shortages, remaining
+from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.look import look, look_for
 from ha_masters.checks.preflight.program import made
 from ha_masters.checks.preflight.quotas import needs
@@ -33,24 +33,28 @@ def check_update_quotas(standing: Standing, config: StackConfig, replaced: Colle
     """Raises RunError if a rollout can't create its first node, and warns of other shortages. `replaced` are the pools
     whose nodes are replaced. Google is only called if the update adds something.
     """
+    enforce([UPDATE_QUOTAS], Subject(standing, config, google, replaced_pools=replaced))
+
+
+def _find(subject: Subject) -> Iterator[Line]:
+    standing, config, replaced = subject.standing, subject.config, subject.replaced_pools
     if not standing.formed or not (replaced or +_added(standing, config, {}, ())):
         return
-    seen = look(config, google())
+    seen = subject.survey or look(config, subject.connect())
     if isinstance(seen.quotas, Unasked):
-        pulumi.log.warn(
-            f"Could not read the quotas, so they aren't checked for this update: {seen.quotas.why}."
-        )
+        text = f"Could not read the quotas, so they aren't checked for this update: {seen.quotas.why}."
+        yield Line("unknown", "quotas", text)
         return
     old = {
         (zone, pool.machine_type) for pool in standing.pools if pool.name in replaced for zone in pool.groups
     }
-    types = {**look_for(config, google(), old - seen.types.keys(), ())[0], **seen.types}
+    types = {**look_for(config, subject.connect(), old - seen.types.keys(), ())[0], **seen.types}
     found = quota_problems(standing, config, replaced, types, seen.quotas)
-    if found.certain:
-        lines = ["The quotas are too small for this update:", *(f"  - {each}" for each in found.certain)]
-        raise pulumi.RunError("\n".join([*lines, "Nothing was changed."]))
-    for warning in found.likely:
-        pulumi.log.warn(warning)
+    yield from (Line("stop", "quotas", each) for each in found.certain)
+    yield from (Line("note", "quotas", each) for each in found.likely)
+
+
+UPDATE_QUOTAS = Check("quotas", _find, "The quotas are too small for this update:")
 
 
 def quota_problems(

@@ -100,8 +100,8 @@ class Runs:
         monkeypatch.setenv("GOOGLE_STORAGE_CUSTOM_ENDPOINT", f"{url}storage/v1/")
         through = Google(ProviderConfig.read({"accessToken": "lab-owner@lab"}.get))
         monkeypatch.setattr(ledger, "google", lambda: through)
-        others = ("announce", "restore", "preflight", "look_now", "go_on", "announce_now")
-        for other in (*others, "keep_readable", "keep_trusted", "keep_startable"):
+        monkeypatch.setattr(outlook, "CHECKS", outlook.CHECKS[:1])
+        for other in ("announce", "look_now", "go_on", "announce_now"):
             monkeypatch.setattr(outlook, other, MagicMock())
         self._monkeypatch, self._config = monkeypatch, of_one()
         self.name = Names(self._config.cluster_name, self._config.project).bucket

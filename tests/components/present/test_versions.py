@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from contextlib import nullcontext
 from dataclasses import replace
-from unittest.mock import MagicMock
 
 import pytest
 from pulumi import RunError
@@ -145,8 +144,7 @@ def test_etcd_does_not_go_back_unseen() -> None:
 
 
 def test_the_last_report_of_a_machine_that_is_gone_counts(monkeypatch: pytest.MonkeyPatch) -> None:
-    for others in ("edits", "announce", "restore", "preflight", "go_on"):
-        monkeypatch.setattr(outlook, others, MagicMock())
+    monkeypatch.setattr(outlook, "CHECKS", [each for each in outlook.CHECKS if each.name == "versions"])
     last = one(machine="", versions=Versions(etcd_data="3.7"))
     monkeypatch.setattr(outlook, "look_now", lambda masters, _: last if masters else None)
     with pytest.raises(RunError, match=r"already in the format of 3\.7"):
