@@ -89,3 +89,10 @@ def test_a_name_that_pulumi_rejects_is_rejected(tmp_path, capsys):
 )
 def test_the_requirement_names_the_source_of_this_installation(origin, source):
     assert requirement("0.3.0", origin and json.dumps(origin)) == f"ha-masters[lab,policies]{source}"
+
+
+@pytest.mark.parametrize(("source", "warns"), [("file:///src", True), ("git+https://h/r@v1", False)])
+def test_workflows_need_a_requirement_that_runners_can_install(tmp_path, capsys, source, warns):
+    (tmp_path / "requirements.txt").write_text(f"ha-masters @ {source}\n")
+    assert main(["init", str(tmp_path), "--name", "x", "--workflows"]) == 0
+    assert ("GitHub's runners lack" in capsys.readouterr().err) is warns

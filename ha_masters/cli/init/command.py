@@ -42,6 +42,12 @@ def init(directory: Path, name: str | None, workflows: bool) -> None:
             click.echo(f"{'created' if _create(directory / path, text) else 'kept   '} {path}")
     except OSError as error:
         raise click.ClickException(f"Could not write the project: {error}") from error
+    if workflows and b" @ file:" in (directory / "requirements.txt").read_bytes():
+        click.echo(
+            "warning: requirements.txt installs ha-masters from a path on this computer, which GitHub's runners lack. "
+            "Replace it with a git URL, as git+https://HOST/OWNER/ha-masters@COMMIT.",
+            err=True,
+        )
     click.echo(_next_steps(directory))
 
 
@@ -82,6 +88,7 @@ def _next_steps(directory: Path) -> str:
         [
             "\nTo try the cluster against a simulator of Google Cloud:\n",
             *(f"    {step}" for step in steps),
+            "\n`lab up` downloads Pulumi and Kubernetes. If that fails, compiling them needs Go and up to an hour.",
             "\nFor Google Cloud, edit Pulumi.prod.yaml. Then, in a new shell, run `pulumi stack init prod`,",
             "`ha-masters check`, `ha-masters plan` and `pulumi up`.",
         ]

@@ -163,7 +163,7 @@ def test_a_missing_extra_gives_the_install_command(tmp_path, monkeypatch, capsys
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(extras, "missing", lambda _: ["pulumi-policy"])
     assert main(["plan"]) == 2
-    assert "pip install 'pulumi-policy'" in capsys.readouterr().err
+    assert "pip install 'pulumi-policy' 'pulumi==" in capsys.readouterr().err
 
 
 def test_deletions_and_replacements_come_first_and_name_every_cloud_resource():
