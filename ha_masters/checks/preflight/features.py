@@ -18,7 +18,7 @@ from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.look import look
 from ha_masters.checks.preflight.policies import PROTOCOL_FORWARDING, applying
 from ha_masters.checks.preflight.roles import update_permissions
-from ha_masters.config import StackConfig
+from ha_masters.config import StackConfig, families
 from ha_masters.config.access import AUTO
 from ha_masters.config.attached import GpuSpec
 from ha_masters.config.internal import NONE, ONLY
@@ -54,7 +54,14 @@ def _without_public_address(config: StackConfig) -> StackConfig:
 
 
 def _without_gpus(config: StackConfig) -> StackConfig:
-    return replace(config, pools=tuple(replace(pool, gpus=GpuSpec()) for pool in config.pools))
+    plain: dict[str, Any] = {"gpus": GpuSpec(), "machine_type": "e2-standard-2"}
+    return replace(
+        config, pools=tuple(pool if pool.secure_boot else replace(pool, **plain) for pool in config.pools)
+    )
+
+
+def _has_gpus(standing: Standing) -> bool:
+    return any(pool.gpus.type or not families.boots_securely(pool.machine_type) for pool in standing.pools)
 
 
 _GRANTS_A_ROLE: Final = ("iam.roles.create", "resourcemanager.projects.setIamPolicy")
@@ -66,7 +73,7 @@ FEATURES: Final = (
         _setting("pools", ()),
         ("iam.disableServiceAccountCreation",),
     ),
-    Feature("GPUs", lambda state: any(pool.gpus.type for pool in state.pools), _without_gpus),
+    Feature("GPUs", _has_gpus, _without_gpus),
     Feature(
         "cloudController",
         lambda state: state.balancer_tag or not state.masters,
@@ -129,7 +136,7 @@ def _needs(config: StackConfig) -> set[str]:
     """Two constraints may have one name, so each is also there by what it refuses."""
     return {
         *project.services(config),
-        *(each for each in update_permissions() if project._needed(each, config)),
+        *(each for each in update_permissions() if project.needed(each, config)),
         *(text for each in applying(config) for text in (each.name, each.refuses)),
     }
 

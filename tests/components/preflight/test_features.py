@@ -81,6 +81,12 @@ def test_only_the_new_features_api_is_required(cloud):
         (BALANCERS, {"denyAll": True}, {"api": {"internal": "beside"}}),
         ("compute.vmExternalIpAccess", {"denyAll": True}, {"masters": {"publicAddresses": True}}),
         ("iam.disableServiceAccountCreation", {"enforce": True}, {"pools": [POOL]}),
+        (
+            "compute.requireShieldedVm",
+            {"enforce": True},
+            {"pools": [{**POOL, "machineType": "g2-standard-8"}]},
+        ),
+        ("iam.workloadIdentityPoolProviders", {"denyAll": True}, {"pools": [POOL], "workloadIdentity": True}),
     ],
 )
 def test_a_policy_rejects_only_the_feature_that_it_forbids(cloud, constraint, rule, change):
