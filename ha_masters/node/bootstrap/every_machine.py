@@ -60,9 +60,8 @@ def set_up(
     """
     root = site.root
     route = Egress.of(attributes)
-    egress.configure(root, route, site.commands)
+    install_packages(site, artifacts, route)
     download = fetch.downloads(artifacts.mirror, site.bucket, route)
-    units.install_packages(root, site.commands, runtime=artifacts.archive(CONTAINERD) is None)
     archives.install(root, artifacts, download)
     units.configure_guest_agent(root, site.commands)
     # For another kind of kernel the metadata may have the whole of it.
@@ -77,6 +76,12 @@ def set_up(
     written = units.start(root, texts, site.commands)
     if changed or KUBELET in written:
         units.restart(KUBELET, site.commands)
+
+
+def install_packages(site: Site, artifacts: Artifacts, route: Egress) -> None:
+    """Applies the proxy and mirrors, which APT may need, and installs what the image lacks. Call it `alone`."""
+    egress.configure(site.root, route, site.commands)
+    units.install_packages(site.root, site.commands, runtime=artifacts.archive(CONTAINERD) is None)
 
 
 def _own_digest() -> str:

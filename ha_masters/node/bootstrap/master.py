@@ -8,9 +8,10 @@ from pathlib import Path
 from typing import Any
 
 from ha_masters.node.bootstrap import downsizing, growth, renewal
-from ha_masters.node.bootstrap.every_machine import Site, alone, set_up
+from ha_masters.node.bootstrap.every_machine import Site, alone, install_packages, set_up
 from ha_masters.node.contract import bucket_layout
 from ha_masters.node.contract.authorities import CLUSTER, SUBJECTS
+from ha_masters.node.contract.egress import Egress
 from ha_masters.node.contract.metadata import Machine
 from ha_masters.node.contract.secret_files import ENCRYPTION_KEYS, SERVING_CA, SERVING_CA_KEY, SERVING_SIGNER
 from ha_masters.node.contract.status import ReplicaStatus
@@ -30,7 +31,9 @@ _NOT_ACTIVE = (3, 4)  # systemctl(1): not running; no such unit
 
 
 def prepare(site: Site, machine: Machine, attributes: Mapping[str, Any]) -> None:
-    """Sets up the whole machine, etcd's disk first. Raises as `configure` does, or OSError."""
+    """Sets up the whole machine, packages and etcd's disk first. Raises as `configure` does, or OSError."""
+    with alone(site.root):
+        install_packages(site, machine.config.artifacts, Egress.of(attributes))
     disk.prepare(site.root, site.commands)
     configure(site, machine, attributes)
 

@@ -15,7 +15,18 @@ from ha_masters.node.host.commands import Commands
 from ha_masters.node.host.files import under, unfinished, write
 
 RUNTIME_PACKAGES = ("containerd", "runc", "containernetworking-plugins")
-PACKAGES = ("iptables", "e2fsprogs")
+PROGRAMS: Mapping[str, tuple[str, ...]] = {
+    "iptables": ("iptables", "ip6tables"),
+    "e2fsprogs": ("mkfs.ext4", "e2fsck", "resize2fs"),
+    "iproute2": ("ip", "ss"),
+    "kmod": ("modprobe",),
+    "mount": ("mount", "umount"),
+    "util-linux": ("blkid",),
+}
+"""By Debian package, the programs that the agent, its units and the kubelet run. systemd, coreutils and APT are left out, as
+are the start-up script's own bash, curl and Python: without them this code doesn't run.
+"""
+PACKAGES = tuple(PROGRAMS)
 GUEST_AGENT_CONFIG = "/etc/default/instance_configs.cfg"
 GUEST_AGENT_CONTROL = "/usr/bin/ggactl_plugin"
 CONTAINERD, CONTAINERD_CONFIG = "containerd.service", "/etc/containerd/config.toml"
@@ -37,6 +48,8 @@ an address.
 """
 
 _UNITS = "/etc/systemd/system"
+_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
+_RUNTIME_FILES = ("/usr/bin/containerd", "/usr/lib/cni/ptp")
 _APT_FAILED = (100,)
 _NO_PLUGIN, _NO_UNIT = (1,), (5,)
 
@@ -47,11 +60,18 @@ def install_packages(root: Path, commands: Commands, *, runtime: bool) -> None:
 
     An installation that was interrupted by a power cut is completed first, because dpkg refuses everything else until then.
     """
-    last = ("/usr/bin/containerd", "/usr/lib/cni/ptp") if runtime else ("/usr/sbin/iptables",)
     marker = under(root, f"{paths.STATE}/packages-unfinished")
-    if marker.exists() or not all(under(root, program).exists() for program in last):
+    interrupted = marker.exists()
+    missing = [name for name, programs in PROGRAMS.items() if interrupted or not _has(root, programs)]
+    if runtime and (interrupted or not all(under(root, file).exists() for file in _RUNTIME_FILES)):
+        missing += RUNTIME_PACKAGES
+    if missing:
         with unfinished(marker):
-            _install((*RUNTIME_PACKAGES, *PACKAGES) if runtime else PACKAGES, commands)
+            _install(missing, commands)
+
+
+def _has(root: Path, programs: Sequence[str]) -> bool:
+    return all(any(under(root, f"{folder}/{name}").exists() for folder in _PATH) for name in programs)
 
 
 def _install(packages: Sequence[str], commands: Commands) -> None:

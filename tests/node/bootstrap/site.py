@@ -12,10 +12,10 @@ from ha_masters.lab.simulator.client import Client
 from ha_masters.node.contract.fields import Fields
 from ha_masters.node.contract.machine_config import Artifacts
 from ha_masters.node.contract.secret_files import NEEDED
-from ha_masters.node.host import disk, paths
+from ha_masters.node.host import disk, paths, units
 from ha_masters.node.host.bucket import Bucket
 from ha_masters.node.host.commands import MachineError
-from ha_masters.node.host.files import under
+from ha_masters.node.host.files import under, write
 from ha_masters.node.host.metadata_server import Metadata
 from tests.node.bootstrap.metadata_server import MetadataServer
 from tests.node.manifests.machines import WORKER_CONFIG
@@ -46,6 +46,8 @@ class Programs:
         if line in self.codes:
             assert self.codes[line] in allow, f"`{line}` may not end with {self.codes[line]}"
             return self.codes[line], ""
+        if "apt-get" in command and "install" in command:
+            install(self._root, *command)
         if "images" in command and "import" in command:
             stem = Path(command[-1]).stem
             self.images |= {f"{stem}:1", f"registry.example/{stem}:1"}
@@ -66,6 +68,15 @@ class Programs:
         """The calls since the last time that this was asked."""
         calls, self.calls = self.calls, []
         return calls
+
+
+def install(root: Path, *packages: str) -> None:
+    """Creates the programs of these Debian packages."""
+    files = {name: [f"/usr/sbin/{each}" for each in programs] for name, programs in units.PROGRAMS.items()}
+    files |= {"containerd": ["/usr/bin/containerd"], "containernetworking-plugins": ["/usr/lib/cni/ptp"]}
+    for package in packages:
+        for file in files.get(package, ()):
+            write(under(root, file), "")
 
 
 def a_root(folder: Path) -> Path:

@@ -20,11 +20,11 @@ from ha_masters.node.contract.secret_files import NEEDED
 from ha_masters.node.contract.status import ReplicaStatus
 from ha_masters.node.host import disk, endpoints, paths
 from ha_masters.node.host.commands import MachineError
-from ha_masters.node.host.files import under, write
+from ha_masters.node.host.files import under
 from ha_masters.node.host.metadata_server import Metadata
-from ha_masters.node.host.units import GUEST_AGENT_CONFIG, GUEST_AGENT_CONTROL
+from ha_masters.node.host.units import GUEST_AGENT_CONFIG, GUEST_AGENT_CONTROL, PACKAGES, RUNTIME_PACKAGES
 from ha_masters.node.release.startup import STARTUP_SCRIPT
-from tests.node.bootstrap.site import KUBELET, Cloud, Programs, artifacts
+from tests.node.bootstrap.site import KUBELET, Cloud, Programs, artifacts, install
 from tests.node.host.test_archives import packed
 from tests.node.manifests.test_manifests import PLAIN
 
@@ -44,16 +44,12 @@ def test_a_bare_machine_has_all_that_it_needs_afterwards(
     assert modes == {0o600}
     assert under(root, paths.ETCD_DATA).is_dir()
     assert 'subnet": "10.64.0.0/24' in under(root, "/etc/cni/net.d/10-ha-masters.conflist").read_text()
-    assert [each.split()[0] for each in programs.calls[:3]] == ["blkid", "mkfs.ext4", "e2fsck"]
+    assert [each.split()[0] for each in programs.calls[3:6]] == ["blkid", "mkfs.ext4", "e2fsck"]
     assert programs.calls[-1] == "systemctl restart kubelet.service"
 
 
 def test_another_boot_fetches_and_restarts_nothing(root: Path, cloud: Cloud, programs: Programs) -> None:
     attempt(root, Metadata(cloud.metadata.url), programs)
-    under(root, "/usr/lib/cni").mkdir(parents=True)
-    under(root, "/usr/lib/cni/ptp").touch()
-    under(root, "/usr/bin").mkdir(parents=True)
-    under(root, "/usr/bin/containerd").touch()
     programs.taken()
     assert attempt(root, Metadata(cloud.metadata.url), programs)
     assert programs.taken() == [
@@ -89,8 +85,7 @@ def test_what_failed_half_way_is_done_the_next_time(
 ) -> None:
     programs.failing = step
     assert not attempt(root, Metadata(cloud.metadata.url), programs)
-    for unpacked in ("/usr/bin/containerd", "/usr/lib/cni/ptp"):  # dpkg unpacks before it configures.
-        write(under(root, unpacked), "")
+    install(root, *PACKAGES, *RUNTIME_PACKAGES)  # dpkg unpacks before it configures.
     programs.failing = ""
     programs.taken()
     assert attempt(root, Metadata(cloud.metadata.url), programs)
@@ -164,7 +159,7 @@ def test_a_pinned_runtime_takes_the_place_of_debian_s(root: Path, cloud: Cloud, 
     pin_runtime(cloud, packed({"bin/containerd": b"daemon", "bin/ctr": b"client"}))
     assert attempt(root, Metadata(cloud.metadata.url), programs)
     [installs] = [call for call in programs.calls if "apt-get" in call and " install " in call]
-    assert installs.endswith("--no-install-recommends iptables e2fsprogs")
+    assert installs.endswith("--no-install-recommends iptables e2fsprogs iproute2 kmod mount util-linux")
     assert under(root, "/usr/local/bin/containerd").read_bytes() == b"daemon"
     settings = under(root, "/etc/sysctl.d/90-ha-masters.conf").read_text().splitlines()
     assert {"net.ipv4.ip_forward = 1", "fs.inotify.max_user_instances = 8192"} <= set(settings)
@@ -183,8 +178,7 @@ def test_a_pinned_runtime_takes_the_place_of_debian_s(root: Path, cloud: Cloud, 
 def test_a_pinned_runtime_is_restarted_for_another_one_only(
     root: Path, cloud: Cloud, programs: Programs
 ) -> None:
-    under(root, "/usr/sbin").mkdir(parents=True)
-    under(root, "/usr/sbin/iptables").touch()  # As on Google's Debian.
+    install(root, *PACKAGES)  # As on Google's Debian.
     restarts = []
     for containerd in (b"daemon", b"daemon", b"a later one"):
         pin_runtime(cloud, packed({"bin/containerd": containerd}))
