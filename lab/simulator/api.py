@@ -9,6 +9,7 @@ from urllib.parse import parse_qsl
 
 from ha_masters.lab.simulator import (
     discovery,
+    enabled_services,
     fields,
     media,
     operations,
@@ -19,7 +20,6 @@ from ha_masters.lab.simulator import (
 )
 from ha_masters.lab.simulator.context import Lab
 from ha_masters.lab.simulator.discovery import Method
-from ha_masters.lab.simulator.enabled_services import EnabledServices
 from ha_masters.lab.simulator.errors import ApiError, bad_request, forbidden, not_simulated, simulator_bug
 from ha_masters.lab.simulator.exchange import Answer, Request, json_answer, resource_name
 from ha_masters.lab.simulator.faults import kill
@@ -189,7 +189,7 @@ class Api:
         if handler is None:
             raise not_simulated(method.id)
         quota_project.check(lab, method.document.service, request.headers, principal)
-        EnabledServices(lab.store).check(f"{method.document.service}.googleapis.com", lab.number)
+        enabled_services.require(lab, f"{method.document.service}.googleapis.com", principal, resource)
         self._authorize(method, principal, resource)
         for action in actions:
             if action["type"] == "http_error":

@@ -70,6 +70,25 @@ def test_a_revoked_permission_is_reported_and_not_taken_for_an_existing_copy(for
     assert (view.newest, "storage.objects.create" in view.problem) == ("", True)
 
 
+@pytest.mark.parametrize(
+    ("project", "needed"), [(FOLDER.project, True), ("acme-vault", True), ("lab-project", False)]
+)
+def test_the_seal_needs_cloud_kms_in_the_masters_project_and_in_the_keys(
+    former: Former, project: str, needed: bool
+) -> None:
+    call("POST", f"{former.url}/v1/projects", json={"projectId": FOLDER.project})
+    service = f"{former.url}/v1/projects/{project}/services/cloudkms.googleapis.com"
+    call("POST", f"{service}:disable", json={})
+    name = former.put(0)
+    view = former.look()
+    assert view is not None
+    assert (f"has not been used in project {project}" in view.problem) is needed
+    assert former.copied() == ([] if needed else [name])
+    call("POST", f"{service}:enable", json={})
+    former.restart()
+    assert former.look() == OffsiteView(str(FOLDER), name)
+
+
 def test_only_the_leader_of_a_cluster_with_a_target_copies(former: Former) -> None:
     former.put(0)
     assert former.look(leader="m2-c") is None
