@@ -10,7 +10,7 @@ from functools import partial
 
 import pulumi
 
-from ha_masters.checks.firewall.missing import NetworkRules, etcd_is_exposed, missing
+from ha_masters.checks.firewall.missing import NetworkRules, etcd_is_exposed, missing, undecided
 from ha_masters.config import StackConfig
 from ha_masters.config.resource_names import Names
 from ha_masters.google.compute import Compute
@@ -76,6 +76,7 @@ def judge(
         return ([unread], []) if new and standing.lives else ([], [unread])
     absent = list(missing(config, network, standing.own_rules))
     warnings = [each.text for each in absent if each.rule.optional]
+    warnings += undecided(config, network, standing.own_rules)
     if etcd_is_exposed(config, network, standing.own_rules):
         warnings.append(
             f"The firewall of {config.network.network} opens etcd's ports, 2379 and 2380, to more than the masters, so only "

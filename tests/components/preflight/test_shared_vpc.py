@@ -103,6 +103,19 @@ def test_removing_each_required_rule_makes_the_preview_name_it(host, monkeypatch
         follow(host, error + warning)
 
 
+def test_a_denial_after_a_conditional_exception_is_one_warning(host, monkeypatch):
+    follow(host, "\n".join(said(monkeypatch)))
+    everything = {"layer4Configs": [{"ipProtocol": "all"}]}
+    exception = {"priority": 1, "action": "goto_next", "match": {"srcAddressGroups": ["ours"], **everything}}
+    denial = {"priority": 2, "action": "deny", "match": {"srcIpRanges": ["0.0.0.0/0"], **everything}}
+    policy = {"shortName": "company", "type": "HIERARCHY", "rules": [exception, denial]}
+    host.post("/lab/v1/firewall-policies", {"policies": [policy]})
+    error, warning = said(monkeypatch)
+    assert (error, warning.count("The rule 2 of the firewall policy company denies them unless")) == ("", 1)
+    host.post("/lab/v1/firewall-policies", {"policies": [policy | {"rules": [denial]}]})
+    assert "Rule 2 of the firewall policy company denies it" in said(monkeypatch)[0]
+
+
 def test_a_rule_that_goes_missing_is_in_the_status_and_blocks_only_its_own_change(host, monkeypatch):
     follow(host, "\n".join(said(monkeypatch)))
     host.delete("global/firewalls/dev-etcd-ext")
