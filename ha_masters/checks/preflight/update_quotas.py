@@ -12,6 +12,7 @@ from ha_masters.checks.preflight.hardware import certain_shortages, remaining
 from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.look import look, look_for
 from ha_masters.checks.preflight.program import made
+from ha_masters.checks.preflight.quota_scope import scope
 from ha_masters.checks.preflight.quotas import needs
 from ha_masters.config import PoolSpec, StackConfig
 from ha_masters.google.running import google
@@ -79,8 +80,8 @@ def quota_problems(
                     f"{listed(short)}. Raise the quota, or set maxSurge to 0 and maxUnavailable to 1."
                 )
     likely = (
-        f"This update may need {peak[name]:g} more of the quota {name}, and {left[name]:g} are left in {config.region}. "
-        "Raise the quota, or the update may stop halfway."
+        f"This update may need {peak[name]:g} more of the quota {name}, and {left[name]:g} are left "
+        f"{scope(name, config.region)}. Raise the quota, or the update may stop halfway."
         for name in _short(peak, left)
     )
     return QuotaProblems(tuple(certain), tuple(likely))

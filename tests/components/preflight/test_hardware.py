@@ -150,3 +150,5 @@ def test_a_shortage_of_the_global_gpu_quota_names_no_region() -> None:
     wanted = config(**T4, maxSurge=0, maxUnavailable=1)
     [text] = quota_problems(STANDING, wanted, ["ml"], {}, [Quota("GPUS_ALL_REGIONS", 0, 0)]).certain
     assert "left in the whole project" in text
+    [text] = quota_problems(STANDING, config(**T4), ["ml"], {}, [Quota("GPUS_ALL_REGIONS", 6, 0)]).likely
+    assert "left in the whole project" in text
