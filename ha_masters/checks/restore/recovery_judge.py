@@ -83,6 +83,10 @@ def plan(config: StackConfig, found: Found, now: datetime) -> str:
         _lost("volume", manifest.volumes, "The objects return, but not the disks or their data."),
         _lost("load balancer", manifest.load_balancers, "The Services return, but not their addresses."),
     ]
+    if config.workload_identity:
+        lines.append(
+            "Not recovered: the workload identity pool. Pods get 403 until you grant their roles for the new pool."
+        )
     if missing := sorted(set(manifest.pools) - {pool.name for pool in config.pools}):
         lines.append(f"This stack has no node pool {listed(missing)}: pods that need it stay Pending.")
     title = (

@@ -151,6 +151,9 @@ def test_the_plan_says_what_returns_what_does_not_and_how_old_it_is(copy: Copy) 
         "no node pool gpu",
     ):
         assert words in text
+    assert "workload identity" not in text
+    federated = parsed(pools=[WEB], workloadIdentity=True)
+    assert "Not recovered: the workload identity pool" in plan(federated, found, later)
 
 
 def test_a_recovered_snapshot_does_not_count_as_the_new_clusters_backup(
