@@ -118,10 +118,7 @@ def _template(
     """Declares the template. Its name follows from its content and from the name in the state, `recorded`. A change creates
     a template with another name, and deletes the old one at the end of the update, when no VM is created from it any more.
     """
-    secure, from_provider = (
-        not spec.gpus.type and families.boots_securely(spec.machine_type),
-        provider_labels(),
-    )
+    from_provider = provider_labels()
 
     def attributes(known: list[Any]) -> dict[str, str]:
         agent = release.sha256
@@ -174,7 +171,7 @@ def _template(
         ),
         scheduling=_scheduling(spec),
         shielded_instance_config=gcp.compute.RegionInstanceTemplateShieldedInstanceConfigArgs(
-            enable_secure_boot=secure, enable_vtpm=True, enable_integrity_monitoring=True
+            enable_secure_boot=spec.secure_boot, enable_vtpm=True, enable_integrity_monitoring=True
         ),
         metadata=told,
         # By default, the provider first deletes what has an explicit name (tfbridge, nameRequiresDeleteBeforeReplace).
