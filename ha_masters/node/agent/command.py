@@ -263,6 +263,8 @@ def _kept(machine: Machine, site: Site) -> str:
 
 
 def _freed(agent: Agent, kubelet: DeafKubelet) -> str:
+    if (status := _status(agent)) and status.kubelet:
+        return ""  # A broken kubelet wouldn't replace the pods that this ends.
     try:
         return kubelet.look(agent.machine, time.monotonic())
     except (MachineError, OSError) as error:

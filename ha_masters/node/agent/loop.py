@@ -22,7 +22,8 @@ from ha_masters.node.agent.etcd.snapshots import Snapshots
 from ha_masters.node.agent.etcd.upkeep import Upkeep
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.kubernetes.control_plane import ControlPlane
-from ha_masters.node.agent.kubernetes.local_apiserver import Host, LocalHost
+from ha_masters.node.agent.kubernetes.local_apiserver import Host
+from ha_masters.node.agent.kubernetes.local_kubelet import HostWithKubelet
 from ha_masters.node.agent.kubernetes.reencryption import Reencryption
 from ha_masters.node.agent.kubernetes.static_pods import Pods
 from ha_masters.node.agent.own_status import Beside, OwnStatus
@@ -68,13 +69,14 @@ class Agent:
         self._confirmed = ConfirmedCluster(root)
         self._peers = Peers(bucket)
         self._observer = Observer(bucket, self._peers)
-        etcdutl = Etcdutl(root, commands or LocalCommands())
+        commands = commands or LocalCommands()
+        etcdutl = Etcdutl(root, commands)
         self._reencryption = Reencryption(root)
         self._snapshots = Snapshots(bucket, root, etcdutl, self._reencryption.in_use)
         self._performer = Performer(
             root, self._pods, bucket, self._snapshots, self._confirmed.remember, etcdutl
         )
-        self._control_plane = ControlPlane(self._pods, host or LocalHost(root), root)
+        self._control_plane = ControlPlane(self._pods, host or HostWithKubelet(root, commands), root)
         self._reporter = Reporter(bucket, self._say)
         self._upkeep = Upkeep()
         self._status = OwnStatus(root, self._pods, self._control_plane, self._snapshots, self._reencryption)

@@ -87,7 +87,7 @@ class OwnStatus:
         old = certificates.warning(first, datetime.now(UTC))
         seen, own = self.beside.versions(), look.etcd
         data = data_version(self._root, situation.data.member_id, own.data if own else "")
-        ill = self._control_plane.trouble if told == "serving" else ""
+        ill = self._control_plane.trouble if told == "serving" else self._control_plane.kubelet_fault
         said = [self.complaint or ("" if well else reason), ill, full, old]
         return ReplicaStatus(
             cluster=machine.cluster,
@@ -117,6 +117,7 @@ class OwnStatus:
             step=self._step,
             probes=self.beside.probes(),
             logs=self.beside.logs(),
+            kubelet=self._control_plane.kubelet_fault,
         )
 
     def failed(self, machine: Machine, reason: str) -> ReplicaStatus:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
+from ha_masters.node.agent.kubernetes.kubelet_check import KubeletCheck
 from ha_masters.node.agent.kubernetes.local_apiserver import Host
 from ha_masters.node.agent.kubernetes.readiness import Readiness
 from ha_masters.node.agent.kubernetes.release_order import first, release
@@ -36,13 +37,15 @@ PODS = (cloud_controller.NAME, CONTROLLER_MANAGER, SCHEDULER, APISERVER)
 class ControlPlane:
     """`ready`: the health check succeeds. `served`: it has succeeded at least once. `running_hash`: the configuration of all
     processes, including the kubelet, once the API server was ready with it and the others answered. `applied_hash`: the
-    configuration of the pods, ready or not, because the API server may have no etcd. `settled`: nothing is in progress.
+    configuration of the pods, ready or not, because the API server may have no etcd. Both need a healthy kubelet, and are
+    empty during a change, so that a revert waits for them too. `settled`: nothing is in progress.
     `trouble` says what doesn't run as configured; empty if everything does.
     """
 
     def __init__(self, pods: Pods, host: Host, root: Path) -> None:
         self._pods, self._host, self._root = pods, host, root
         self._readiness = Readiness(host.apiserver_ready)
+        self._kubelet = KubeletCheck(host)
         self._draining_since: float | None = None
         self.ready = self.served = self.drained = False
         self.running_hash = self.applied_hash = self.trouble = ""
@@ -51,6 +54,10 @@ class ControlPlane:
     @property
     def draining(self) -> bool:
         return self._draining_since is not None
+
+    @property
+    def kubelet_fault(self) -> str:
+        return self._kubelet.fault
 
     @property
     def settled(self) -> bool:
@@ -83,38 +90,42 @@ class ControlPlane:
         placed = self._pods.placed(APISERVER) is not None
         self.ready = placed and self._readiness.look(machine)
         self.served = placed and (self.served or self.ready)
+        unhealthy = self._kubelet.health(machine, now)
+        if self._settled_hash != machine.config_hash or self._kubelet.fault:
+            self.running_hash = self.applied_hash = ""
         self._settled_hash = machine.config_hash
-        if failed:
-            self.trouble = failed
-            return
-        if self.running_hash == self.applied_hash == machine.config_hash:
+        if failed or unhealthy:
+            self.trouble = failed or unhealthy
+        elif self.running_hash == self.applied_hash == machine.config_hash:
             self.trouble = self._unready(placed)
-            return
-        if not etcd_follows:
+        elif not etcd_follows:
             self.trouble = (
                 "etcd restarts with its new configuration once the other members have quorum without it"
             )
-            return
-        if waiting:
+        elif waiting:
             self.trouble = (
                 f"{', '.join(waiting)} will follow once the rest runs {machine.config.kubernetes_version}"
             )
-            return
-        running = self._host.revisions()
-        missing = [name for name, revision in self._pods.revisions().items() if revision not in running]
-        silent = [] if missing or not self.ready else self._silent()
-        self.trouble = "; ".join(map(self._not_yet, missing or silent)) or self._unready(placed)
-        if not missing:
-            self.applied_hash = machine.config_hash
-        if missing or silent or not self.ready:
-            return
+        else:
+            self.trouble = self._confirm(machine, placed=placed)
+
+    def _confirm(self, machine: Machine, *, placed: bool) -> str:
+        """Sets each hash whose condition is met. Returns what `running_hash` still waits for."""
+        running, wanted = self._host.revisions(), self._pods.revisions()
+        if missing := [name for name, revision in wanted.items() if revision not in running]:
+            return "; ".join(map(self._not_yet, missing))
+        self.applied_hash = machine.config_hash
+        if not self.ready:
+            return self._unready(placed)
+        if silent := self._silent():
+            return "; ".join(map(self._not_yet, silent))
         if under(self._root, paths.KUBELET_BEHIND).exists():
             version = machine.config.kubernetes_version
-            self.trouble = (
-                f"the kubelet follows {APISERVER} to {version}, once etcd can do without this member"
-            )
-            return
+            return f"the kubelet follows {APISERVER} to {version}, once etcd can do without this member"
+        if problem := self._kubelet.takeover(machine, wanted):
+            return problem
         self.running_hash = machine.config_hash
+        return ""
 
     def _place(self, machine: Machine, belongs: bool | None) -> list[str]:
         """Places or removes the pods. Returns the names of those that wait for others."""
