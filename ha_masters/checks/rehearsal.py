@@ -19,6 +19,7 @@ from ha_masters.checks.health.facts import Present, Unseen
 from ha_masters.config import StackConfig
 from ha_masters.config.rehearsal import OFF, REQUIRED
 from ha_masters.config.resource_names import Names
+from ha_masters.config.versions import numbers
 from ha_masters.gates.checks import DEADLINE_VARIABLE
 from ha_masters.gates.cluster_reader import ClusterReader
 from ha_masters.gates.cluster_status import OPEN, Verdict
@@ -26,11 +27,11 @@ from ha_masters.gates.wait import GateClosedError, until_open
 from ha_masters.google.running import google
 from ha_masters.node.contract import metadata
 from ha_masters.node.contract.bucket_layout import REHEARSAL, REHEARSAL_REQUEST
-from ha_masters.node.contract.control_plane import APISERVER
+from ha_masters.node.contract.control_plane import APISERVER, BINARY_VERSION
 from ha_masters.node.contract.fields import FormatError, canonical
 from ha_masters.node.contract.rehearsal import FAILED, PASSED, Request, Result
 from ha_masters.render.vm_metadata import asked_of_masters, machine_config
-from ha_masters.state.facts import Standing
+from ha_masters.state.facts import KnownMaster, Standing
 
 DEADLINE_SECONDS = 1800.0
 GUIDE = "docs/guides/rehearsals.md"
@@ -43,7 +44,10 @@ def rehearse(now: Present | Unseen | None, standing: Standing, config: StackConf
     attributes = target_attributes(config)
     if not starts_upgrade(standing, attributes):
         return
-    if not (master := rehearsing_master(now)):
+    if isinstance(now, Present) and not any(each.serves for each in now.masters):
+        # The update may be what brings the API back. Only a later version has to wait for that.
+        _not_rehearsed(config, "no master is ready", may_stop=_raises_a_version(standing, config))
+    elif not (master := rehearsing_master(now)):
         _not_rehearsed(
             config, "no ready master has rehearsals turned on. Apply upgradeRehearsal in an earlier update"
         )
@@ -65,16 +69,34 @@ def target_attributes(config: StackConfig) -> dict[str, str]:
 
 
 def starts_upgrade(standing: Standing, attributes: Mapping[str, str]) -> bool:
-    """Returns whether the versions or flags are new to every master. Otherwise the update continues an upgrade or rolls it
-    back, which must not wait for a rehearsal.
+    """Returns whether the versions or flags are new to every master. Otherwise the update continues an upgrade, rolls it
+    back or reverts a trial, which must not wait for a rehearsal.
     """
     options = _of_apiserver(json.loads(attributes.get(metadata.CONTROL_PLANE, "{}")))
     wanted = _versions(json.loads(attributes[metadata.MACHINE_CONFIG]))
     masters = [each for each in standing.masters if each.settings]
     return bool(masters) and not any(
-        wanted in (_versions(each.settings), _versions(each.served))
-        and _of_apiserver(each.control_plane) == options
+        wanted in (_versions(each.settings), _versions(each.served)) and options in _known_options(each)
         for each in masters
+    )
+
+
+def _known_options(master: KnownMaster) -> list[dict[str, Any]]:
+    """Returns the master's present options, the same without a trial, and those with which it last served."""
+    without_trial = {key: value for key, value in master.control_plane.items() if key != BINARY_VERSION}
+    served = master.control_plane if master.settled else master.recorded_control_plane
+    return [_of_apiserver(each) for each in (master.control_plane, without_trial, served)]
+
+
+def _raises_a_version(standing: Standing, config: StackConfig) -> bool:
+    trials = [str(each.control_plane.get(BINARY_VERSION, "")) for each in standing.masters]
+    return any(
+        numbers(wanted) > max((numbers(str(each)) for each in present), default=())
+        for wanted, present in (
+            (config.kubernetes_version, standing.settings("kubernetesVersion")),
+            (config.etcd.version, standing.settings("etcdVersion")),
+            (config.control_plane.binary_version, trials),
+        )
     )
 
 
@@ -138,8 +160,8 @@ def _conclude(config: StackConfig, result: Result) -> None:
         _not_rehearsed(config, f"{result.master} skipped it: {detail}")
 
 
-def _not_rehearsed(config: StackConfig, why: str) -> None:
-    if config.upgrade_rehearsal == REQUIRED:
+def _not_rehearsed(config: StackConfig, why: str, *, may_stop: bool = True) -> None:
+    if may_stop and config.upgrade_rehearsal == REQUIRED:
         raise pulumi.RunError(
             f"This upgrade cannot be rehearsed: {why}. Nothing was changed. To upgrade anyway, set upgradeRehearsal "
             f"to auto: {GUIDE}."

@@ -103,7 +103,12 @@ def remembered(config: StackConfig, names: Names) -> dict[str, str]:
         metadata.MACHINE_CONFIG: canonical({key: fields[key] for key in fields.keys() - {"artifacts"}}),
         **{
             name: asked[name]
-            for name in (metadata.ETCD_OPTIONS, metadata.API_SERVER, metadata.AUTHORITIES)
+            for name in (
+                metadata.ETCD_OPTIONS,
+                metadata.API_SERVER,
+                metadata.AUTHORITIES,
+                metadata.CONTROL_PLANE,
+            )
             if name in asked
         },
     }

@@ -28,11 +28,13 @@ def keep_startable(now: Present | Unseen | None, standing: Standing, config: Sta
 
 
 def _kubernetes_back(now: Present | Unseen | None, standing: Standing, wanted: str) -> str:
-    """An interrupted upgrade may go back, as long as no master's gate has recorded its minor, or one master doesn't run it.
-    Earlier releases' gates recorded no versions: then a master has to report the former minor.
+    """An interrupted upgrade may go back, as long as no master's gate has recorded its minor, or one master doesn't run it
+    with both API server and kubelet. Earlier releases' gates recorded no versions: then a master has to report the former
+    minor.
     """
     served = [minor(master.served.get("kubernetesVersion")) for master in (*standing.masters, *standing.gone)]
-    if any(each > minor(wanted) for each in served) and (running := later_servers(now, wanted)):
+    running = "" if _stopped_at_a_kubelet(now, standing, wanted) else later_servers(now, wanted)
+    if running and any(each > minor(wanted) for each in served):
         return (
             f'kubernetesVersion: every API server runs {running} already, and "{wanted}" may be unable to read '
             f"what they have written. Keep a release of {running}."
@@ -45,6 +47,24 @@ def _kubernetes_back(now: Present | Unseen | None, standing: Standing, wanted: s
             f"version, and it may be unable to read what {told} has written. Keep {told}."
         )
     return ""
+
+
+def _stopped_at_a_kubelet(now: Present | Unseen | None, standing: Standing, wanted: str) -> bool:
+    """Returns whether a master last passed its gate with the minor of `wanted`, and its kubelet is broken or still of that
+    minor. The kubelet changes last, so on the last master every API server runs the later minor by then.
+    """
+    behind = {
+        each.identity
+        for each in standing.masters
+        if minor(each.served.get("kubernetesVersion")) == minor(wanted)
+    }
+    masters = now.masters if isinstance(now, Present) else ()
+    statuses = (each.report.status for each in masters if each.identity in behind and each.report)
+    return any(
+        status.kubelet or (status.versions and minor(status.versions.kubelet) == minor(wanted))
+        for status in statuses
+        if status
+    )
 
 
 def _etcd_back(now: Present | Unseen | None, standing: Standing, wanted: str) -> str:
