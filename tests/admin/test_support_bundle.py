@@ -89,6 +89,10 @@ def test_the_archive_is_private_and_never_overwritten(project, capsys):
             '+ DB_PASSWORD=hunter2hunter2 {"token": "abcdefgh"}',
             '+ DB_PASSWORD=[redacted] {"token": "[redacted]"}',
         ),
+        (
+            "[ 21.3] startup-script[812]: + curl -u robot:pw x\r\nstartup-script: ha-masters: w is set up",
+            "[ 21.3] startup-script[812]: [redacted]\r\nstartup-script: ha-masters: w is set up",
+        ),
         ("https://10.0.0.2:2379 is healthy", "https://10.0.0.2:2379 is healthy"),
     ],
 )

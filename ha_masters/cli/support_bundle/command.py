@@ -1,7 +1,8 @@
 """Writes an archive for a bug report: the status, the bucket's documents, serial consoles and versions.
 
-It changes nothing, and works while the API is down. The archive has no keys, snapshots, config or Pulumi state, and
-credentials on consoles are removed. It does name your project, addresses and workloads.
+It changes nothing, and works while the API is down. The archive has no keys, snapshots, config or Pulumi state. The
+output of start-up scripts, and credentials in common formats, are removed from consoles. It does name your project,
+addresses and workloads.
 
 Exit status: 0 if the archive was written, even with parts missing; 1 if not.
 """

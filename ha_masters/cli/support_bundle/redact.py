@@ -8,6 +8,8 @@ from typing import Final
 MARK: Final = "[redacted]"
 
 _SECRETS: Final = (
+    # All that a pool's startupScript prints: no pattern finds every secret. Workers of 0.3.0 send it to the console.
+    r"(\bstartup-script\[\d+\]: )[^\r\n]*",
     # A console keeps only its last megabyte, and may end in the middle of a key.
     r"()-----BEGIN [A-Z ]*PRIVATE KEY-----(?s:.*?)(?:-----END [A-Z ]*PRIVATE KEY-----|\Z)",
     r"()\A(?s:.*)-----END [A-Z ]*PRIVATE KEY-----",

@@ -75,10 +75,19 @@ def _file(root: Path, sysctl: str) -> Path:
 
 
 def _run_script(root: Path, script: str, commands: Commands, environment: Mapping[str, str]) -> None:
-    """As a transient unit, so that its deadline ends all of its processes, and its output reaches the serial console."""
+    """As a transient unit, so that its deadline ends all of its processes.
+
+    Its output may contain secrets, and the project's viewers can read the serial console. So it goes only to the journal,
+    and not as the facility `daemon`, which Google's images copy to the console (/etc/rsyslog.d/90-google.conf).
+    """
     write(under(root, SCRIPT), script, 0o700)
     under(root, paths.KUBELET_ADDITIONS).mkdir(parents=True, exist_ok=True)
-    properties = ("Type=oneshot", f"TimeoutStartSec={SCRIPT_SECONDS}", "StandardOutput=journal+console")
+    properties = (
+        "Type=oneshot",
+        f"TimeoutStartSec={SCRIPT_SECONDS}",
+        "StandardOutput=journal",
+        "SyslogFacility=user",
+    )
     flags = (
         "--quiet",
         "--wait",

@@ -53,6 +53,12 @@ def test_disks_sysctls_and_script_come_before_the_kubelet(
     assert f"--config-dir={paths.KUBELET_ADDITIONS} " in unit
 
 
+def test_the_script_s_output_stays_off_the_serial_console(root, tuned, programs):
+    attempt(root, tuned, programs)
+    [flags] = [call.split() for call in programs.calls if call.startswith("systemd-run")]
+    assert {"--property=StandardOutput=journal", "--property=SyslogFacility=user"} <= set(flags)
+
+
 def test_the_script_runs_once_in_each_boot_and_a_disk_keeps_its_data(
     root: Path, tuned: Metadata, programs: Programs
 ) -> None:
