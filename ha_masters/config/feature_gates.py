@@ -15,21 +15,25 @@ REQUIRED = {
     "GracefulNodeShutdown": "a machine must stop its pods in order when it shuts down",
     "GracefulNodeShutdownBasedOnPodPriority": "a master must stop its API server before its etcd",
     "MutatingAdmissionPolicy": "the admission policies of ha-masters need it",
+    "ReloadKubeletServerCertificateFile": "without it, a master's kubelet keeps serving an expired certificate",
     "RotateKubeletServerCertificate": "workers get their serving certificates with it",
 }
 """Gates that must stay on in the minors that have them on by default, and why."""
 
 
-def read_feature_gates(section: Section, minor: str, binary_minor: str = "") -> dict[str, bool]:
+def read_feature_gates(
+    section: Section, minor: str, binary_minor: str = "", already_off: Collection[str] = ()
+) -> dict[str, bool]:
     """Returns the gates, sorted. `minor` is the cluster's, such as `1.36`; empty if the version was rejected.
-    `binary_minor` is the later one whose binaries emulate it, if any.
+    `binary_minor` is the later one whose binaries emulate it, if any. `already_off` are the gates that existing masters have
+    off: a required one among them is accepted, so that the cluster can still be read, updated and corrected.
     """
     given = {name: section.read(name, values.boolean, False) for name in sorted(section.values)}
     if not given or not minor:
         return given
     for name in filter(section.ok, given):
         try:
-            _check(name, minor)
+            _check(name, minor, turns_off=not given[name] and name not in already_off)
             if binary_minor:
                 _check_emulated(name, given[name], minor, binary_minor)
         except Refused as refused:
@@ -61,13 +65,13 @@ def unknown(name: str, minor: str, what: str, known: Callable[[str], Collection[
     )
 
 
-def _check(name: str, minor: str) -> None:
+def _check(name: str, minor: str, *, turns_off: bool) -> None:
     if name in ("AllAlpha", "AllBeta"):
         raise Refused("switches other gates in every release", "Name each gate that you need")
     gate = options.gates(minor).get(name)
     if gate is None:
         raise unknown(name, minor, "feature gate", options.gates)
-    if name in REQUIRED and gate.default:
+    if turns_off and name in REQUIRED and gate.default:
         raise Refused(f"is managed by ha-masters: {REQUIRED[name]}", "Remove it")
     if gate.locked:
         raise Refused(f"is locked to {str(gate.default).lower()} in Kubernetes {minor}", "Remove it")
