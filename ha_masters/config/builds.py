@@ -48,6 +48,7 @@ class Accepted:
     - `default_image` is the recorded default of `masters.image`. Without one, `newest_image` resolves an image family.
     - `regional_snapshots`: the snapshot schedule has a storage location.
     - `gpus` has the pool, the zone and the type of attached GPU of each instance group.
+    - `disabled_gates` are the feature gates that masters have turned off.
     """
 
     builds: Mapping[str, Build] = field(default_factory=dict)
@@ -61,6 +62,7 @@ class Accepted:
     newest_image: Callable[[str], str] | None = None
     regional_snapshots: bool = False
     gpus: frozenset[tuple[str, str, str]] = frozenset()
+    disabled_gates: frozenset[str] = frozenset()
 
 
 NOTHING: Final = Accepted()

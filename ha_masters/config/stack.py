@@ -134,7 +134,10 @@ def parse(
         region=region,
         kubernetes_version=kubernetes,
         feature_gates=read_feature_gates(
-            top.within("feature_gates"), minor, minor_name(control_plane.binary_version)
+            top.within("feature_gates"),
+            minor,
+            minor_name(control_plane.binary_version),
+            accepted.disabled_gates,
         ),
         control_plane=control_plane,
         cluster_dns=read_cluster_dns(

@@ -263,6 +263,12 @@ class Standing:
             newest_image=self.newest_image,
             regional_snapshots=self.storage.regional_snapshots,
             gpus=frozenset((pool.name, zone, pool.gpus.type) for pool in self.pools for zone in pool.groups),
+            disabled_gates=frozenset(
+                name
+                for master in self.masters
+                for name, on in master.control_plane.get("featureGates", {}).items()
+                if not on
+            ),
         )
 
     @property

@@ -6,7 +6,8 @@ from dataclasses import replace
 import pytest
 
 from ha_masters.checks.edits import judge
-from ha_masters.config import ConfigErrors
+from ha_masters.checks.health.warnings import warnings
+from ha_masters.config import ConfigErrors, parse
 from ha_masters.config.control_plane import KEYS
 from ha_masters.config.managed_flags import ADJUSTABLE, instead
 from ha_masters.config.versions import KUBERNETES_MINORS
@@ -19,10 +20,11 @@ from ha_masters.node.manifests.apiserver import apiserver_pod
 from ha_masters.node.manifests.controllers import controller_manager_pod, scheduler_pod
 from ha_masters.releases import options
 from ha_masters.state.recorded_pools import TEMPLATE
-from tests.edits.table import living, merged, parsed, ran, recorded, standing
+from tests.edits.table import PROJECT, REGION, living, merged, parsed, ran, raw, recorded, standing
 from tests.node.manifests.machines import MACHINE, WORKER
 
 GATES = {"ContainerStopSignals": True, "SELinuxMount": False}
+RELOAD = "ReloadKubeletServerCertificateFile"
 SET = {
     "pools": [{"name": "web", "zones": ["europe-west1-b"], "size": 1}],
     "featureGates": GATES,
@@ -70,6 +72,7 @@ def run():
         (gates(VolumeAttributesClass=False), "is locked to true in Kubernetes 1.36"),
         (gates(VolumeAttributesClass=True), "is locked to true in Kubernetes 1.36"),
         (gates(GracefulNodeShutdown=False), "is managed by ha-masters"),
+        (gates(ReloadKubeletServerCertificateFile=False), "keeps serving an expired certificate. Remove it"),
         (gates(AllAlpha=True), "Name each gate"),
         (gates(H2CContainerProbe=True), "that Kubernetes 1.36 doesn't have yet. Upgrade to 1.37 first"),
         (gates(WorkloadWithJob=True), "needs the feature gate GenericWorkload"),
@@ -105,6 +108,20 @@ def test_bad_input_is_rejected(change, says):
         parsed(merged(living(), change))
     [problem] = raised.value.problems
     assert says in str(problem)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "warned"), [({RELOAD: False}, True), ({RELOAD: True}, False), ({}, False)]
+)
+def test_a_cluster_that_has_a_required_gate_off_is_warned_and_can_turn_it_on(wanted, warned):
+    off = {"featureGates": {RELOAD: False}}
+    before = replace(
+        standing(), masters=tuple(replace(each, control_plane=off) for each in standing().masters)
+    )
+    settings = raw(merged(living(), {"featureGates": wanted}))
+    config = parse(settings, project=PROJECT, region=REGION, accepted=before.accepted)
+    assert not judge(before, config).refusals
+    assert any(f"{RELOAD} is off" in each for each in warnings(config, None)) == warned
 
 
 def test_an_upgrade_that_removes_or_locks_a_gate_in_use_is_rejected():

@@ -15,12 +15,14 @@ from ha_masters.checks.health.reservations import small_reservations
 from ha_masters.checks.health.security import security_warnings
 from ha_masters.config import LeaseSpec, StackConfig
 from ha_masters.config.attached import DEPRECATED, SHUT_DOWN, SUCCESSOR
+from ha_masters.config.feature_gates import REQUIRED
 
 
 def warnings(config: StackConfig, present: Present | Unseen | None) -> tuple[str, ...]:
     """Returns one sentence or more for each. `present` is None if there is no cluster yet."""
     return (
         *_without_effect(config),
+        *_required_gates(config),
         *small_reservations(config),
         *(old_images(config, present.images, present.at) if isinstance(present, Present) else ()),
         *_retired_gpus(config),
@@ -39,6 +41,13 @@ def _without_effect(config: StackConfig) -> Iterator[str]:
             f"duration and renewal interval, which are {kubernetes.lease_duration_seconds} s and "
             f"{kubernetes.renew_interval_seconds} s. Remove it."
         )
+
+
+def _required_gates(config: StackConfig) -> Iterator[str]:
+    """Only a cluster that had the gate off before it was required can have it so."""
+    for name, why in REQUIRED.items():
+        if config.feature_gates.get(name) is False:
+            yield f"featureGates.{name} is off: {why}. Remove the setting."
 
 
 def _retired_gpus(config: StackConfig) -> Iterator[str]:
