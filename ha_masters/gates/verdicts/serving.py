@@ -75,6 +75,8 @@ def serves(seen: ClusterStatus, replica: str, instance_id: str, config_hash: str
         return Verdict(False, f"the new machine of {replica} has not reported yet")
     if _wrote_before_its_start(seen, replica):
         return Verdict(False, f"{replica} has not reported since its machine was started")
+    if status.kubelet:
+        return Verdict(False, f"{replica} is not ready: {status.kubelet}", stuck=True)
     if status.phase != "serving":
         return Verdict(False, f"{replica} is {status.phase}{because(status)}")
     if config_hash and status.config_hash != config_hash:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ha_masters.node.bootstrap import downsizing, growth, renewal
+from ha_masters.node.bootstrap import downsizing, growth, image_kubelet, renewal
 from ha_masters.node.bootstrap.every_machine import Site, alone, install_packages, set_up
 from ha_masters.node.contract import bucket_layout
 from ha_masters.node.contract.authorities import CLUSTER, SUBJECTS
@@ -60,6 +60,8 @@ def configure(
             changed = False
             artifacts = artifacts.without("kubelet")
             del texts[KUBELET]
+        else:
+            changed |= image_kubelet.keep_or_restore(site.root, artifacts)
         set_up(site, artifacts, attributes, texts, containerd_unit(artifacts), changed=changed)
         if not kubelet_waits:
             behind.unlink()
