@@ -11,6 +11,7 @@ security.py      warnings about protections that are off
 address.py       checks the forwarding and firewall rules in front of the API
 reachability.py  whether the API answers at its address
 workers.py       problems of node pools and base add-ons
+webhooks.py      admission webhooks that lock the cluster out, or could
 public_ranges.py  cluster ranges that hide part of the Internet
 network_policy.py  policies that exist and aren't enforced
 upkeep.py        what will become a problem

@@ -11,6 +11,7 @@ from ha_masters.checks.health.drill import drill_findings
 from ha_masters.checks.health.facts import Present
 from ha_masters.checks.health.logs import log_findings
 from ha_masters.checks.health.offsite import offsite_findings
+from ha_masters.checks.health.webhooks import with_webhooks
 from ha_masters.checks.health.workers import addon_findings, pool_findings
 from ha_masters.google.moments import moment
 from ha_masters.node.contract.authorities import is_authority
@@ -37,9 +38,9 @@ def upkeep(present: Present, backup_interval_seconds: float, prefix: str = "") -
             yield from _of_database(status.replica, status.database, prefix)
         if status.certificates:
             yield from _of_certificates(status.replica, status.certificates, present.at)
-    yield from _of_addons(present)
-    yield from pool_findings(present)
-    yield from addon_findings(present)
+    yield from with_webhooks(
+        present, (*_of_addons(present), *pool_findings(present), *addon_findings(present))
+    )
     yield from log_findings(present)
     yield from offsite_findings(present, LATE_INTERVALS * backup_interval_seconds)
     yield from drill_findings(present)

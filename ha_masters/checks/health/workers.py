@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ha_masters.checks.health.facts import Present
+from ha_masters.checks.health.webhooks import down_webhooks
 from ha_masters.gates.verdicts.pools import stopped_rollout
+from ha_masters.gates.verdicts.webhooks import blocks_nodes
 from ha_masters.node.contract.pools import group_name
 from ha_masters.node.contract.status import ZoneView
 from ha_masters.node.contract.status_probes import overdue
-from ha_masters.wording import duration
+from ha_masters.wording import count, duration
 
 NODES_NAMED = 3
 """For each zone. The others are counted."""
@@ -26,12 +28,16 @@ def pool_findings(present: Present) -> Iterator[str]:
         return
     if pools.problem:
         yield f"Cannot manage node pools: {pools.problem}."
+    locked_out = blocks_nodes(down_webhooks(present))
     for zone in pools.zones:
         if zone.stopped:
             yield f"The {stopped_rollout(zone)}."
         elif reason := zone.stuck or zone.no_capacity:
             yield f"Node pool {zone.pool} in {zone.zone} has {zone.ready} of {zone.wanted} ready: {reason}."
-        yield from _unready(leader.cluster, zone)
+        if not locked_out:
+            yield from _unready(leader.cluster, zone)
+        elif nodes := overdue(zone):  # A new VM couldn't join either.
+            yield f"Node pool {zone.pool} in {zone.zone} has {count(len(nodes), 'VM')} without a Ready node."
     yield from (f"Workers: {waiting}." for waiting in pools.waiting)
 
 

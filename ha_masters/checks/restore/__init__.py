@@ -7,6 +7,7 @@ judge.py     refused, done already, or to be done, with the words: pure
 look.py      gathers the facts from the bucket
 program.py   what the program does with all that
 recovery.py, recovery_judge.py   the same for a new stack that starts from an off-site snapshot
+recovery_webhooks.py             the snapshot's admission webhooks, in the plan of such a recovery
 """
 
 from __future__ import annotations

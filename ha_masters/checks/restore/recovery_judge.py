@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from ha_masters.checks.restore.facts import Snapshot
+from ha_masters.checks.restore.recovery_webhooks import webhook_lines
 from ha_masters.config import StackConfig
 from ha_masters.node.contract.offsite import Copy, Manifest
 from ha_masters.wording import count, duration, listed
@@ -93,7 +94,7 @@ def plan(config: StackConfig, found: Found, now: datetime) -> str:
         f"{config.cluster_name}: recovers the cluster {former.cluster} of project {former.project} in "
         f"{manifest.region} from {found.copy}."
     )
-    return "\n  ".join([title, *lines])
+    return "\n  ".join([title, *lines, *webhook_lines(manifest.webhooks)])
 
 
 def _lost(kind: str, names: Sequence[str] | None, consequence: str) -> str:

@@ -58,6 +58,7 @@ def attempt_task(
 
 
 def _tried(task: Task) -> bool:
+    print(f"ha-masters: {task.name} is being set up", flush=True)
     try:
         task.set_up()
     except Exception as error:  # Whatever it is, the next try may meet another machine or another release.

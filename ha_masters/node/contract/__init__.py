@@ -10,6 +10,7 @@ peers.py             where etcd's members are
 events_etcd.py       of whom the etcd for events is formed
 status.py, status_parts.py, key_status.py, version_status.py, pool_status.py, events_status.py  what a master reports
 status_probes.py     the results of a master's probes, in its status
+webhooks.py          fail-closed admission webhooks, in statuses and off-site manifests
 machine_config.py    versions, ranges and artifacts, in a VM's metadata
 api_server.py        what the operator asks of kube-apiserver, in a VM's metadata
 control_plane.py     the operator's feature gates and flags, in a VM's metadata

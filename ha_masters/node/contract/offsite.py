@@ -16,6 +16,7 @@ from ha_masters.node.contract.bucket_layout import SNAPSHOTS
 from ha_masters.node.contract.fields import FormatError, Reported, decode, encode
 from ha_masters.node.contract.snapshots import taken_at
 from ha_masters.node.contract.status_parts import Backup
+from ha_masters.node.contract.webhooks import ClosedWebhook
 
 RECOVERED: Final = f"{SNAPSHOTS}recovered-"
 """Starts the name that another cluster's snapshot has in this cluster's bucket."""
@@ -93,7 +94,8 @@ class Manifest:
 
     `sealed_keys` is Cloud KMS's ciphertext, in base64, of a JSON object with the encryption-at-rest keys by number. Its
     authenticated data is the snapshot's name. `volumes` are the claims of PersistentVolumes and `load_balancers` the
-    Services of that type, as `namespace/name`; None if the API server didn't answer.
+    Services of that type, as `namespace/name`; None if the API server didn't answer. So are the fail-closed `webhooks`,
+    which earlier releases didn't list.
     """
 
     kms_key: str
@@ -105,6 +107,7 @@ class Manifest:
     pools: tuple[str, ...] = ()
     volumes: tuple[str, ...] | None = None
     load_balancers: tuple[str, ...] | None = None
+    webhooks: tuple[ClosedWebhook, ...] | None = None
 
     def to_json(self) -> str:
         fields = {
@@ -117,6 +120,7 @@ class Manifest:
             "pools": self.pools,
             "volumes": self.volumes,
             "loadBalancers": self.load_balancers,
+            "webhooks": self.webhooks and [each.to_fields() for each in self.webhooks],
         }
         return encode("OffsiteManifest", {key: value for key, value in fields.items() if value is not None})
 
@@ -129,9 +133,9 @@ class Manifest:
         volumes, balancers = (
             said.texts(key) if said.has(key) else None for key in ("volumes", "loadBalancers")
         )
-        return cls(
-            kms_key, sealed, md5, region, address, service_range, said.texts("pools"), volumes, balancers
-        )
+        pools = said.texts("pools")
+        webhooks = tuple(map(ClosedWebhook.read, said.objects("webhooks"))) if said.has("webhooks") else None
+        return cls(kms_key, sealed, md5, region, address, service_range, pools, volumes, balancers, webhooks)
 
 
 @dataclass(frozen=True)

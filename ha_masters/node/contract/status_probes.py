@@ -5,6 +5,8 @@ whether the master's own Node is Ready.
                "addons": [{"name": "coredns", "problem": "0 of 2 pods are available"}],
                "node": {"name": "dev-m1-b", "problem": "is not registered"}}
 
+Its `webhooks` are those that could lock the cluster out; the module of that name describes them.
+
 Agents of release 0.2.0 don't write it.
 """
 
@@ -15,6 +17,7 @@ from typing import Any, Self
 
 from ha_masters.node.contract.fields import Reported
 from ha_masters.node.contract.pool_status import UnreadyNode, ZoneView
+from ha_masters.node.contract.webhooks import ClosedWebhook
 
 NOT_READY_SECONDS, NOT_JOINED_SECONDS = 120, 300
 """A node counts as unhealthy after this long. A reboot and a first boot take less."""
@@ -40,12 +43,14 @@ class Probes:
     addresses: tuple[Probe, ...] = ()
     addons: tuple[Probe, ...] = ()
     node: Probe | None = None
+    webhooks: tuple[ClosedWebhook, ...] = ()
 
     def to_fields(self) -> dict[str, Any]:
         return {
             "addresses": [each.to_fields() for each in self.addresses],
             "addons": [each.to_fields() for each in self.addons],
             **({"node": self.node.to_fields()} if self.node else {}),
+            **({"webhooks": [each.to_fields() for each in self.webhooks]} if self.webhooks else {}),
         }
 
     @classmethod
@@ -54,6 +59,7 @@ class Probes:
             tuple(map(Probe.read, said.objects("addresses"))),
             tuple(map(Probe.read, said.objects("addons"))),
             said.part("node", Probe.read),
+            tuple(map(ClosedWebhook.read, said.objects("webhooks"))),
         )
 
 

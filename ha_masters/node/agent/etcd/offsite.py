@@ -17,6 +17,7 @@ from typing import Self
 
 from ha_masters.node.agent.etcd.snapshot_keys import own_keys
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
+from ha_masters.node.agent.kubernetes.webhooks import closed_webhooks
 from ha_masters.node.contract import key_names, snapshots
 from ha_masters.node.contract.bucket_layout import OFFSITE, OFFSITE_COPIES, SNAPSHOTS
 from ha_masters.node.contract.fields import FormatError, Reported
@@ -24,6 +25,7 @@ from ha_masters.node.contract.metadata import Machine
 from ha_masters.node.contract.offsite import Copy, Manifest, OffsiteView, Target
 from ha_masters.node.contract.pools import Pools
 from ha_masters.node.contract.status import ReplicaStatus
+from ha_masters.node.contract.webhooks import ClosedWebhook
 from ha_masters.node.host.bucket import Bucket, Listed, Text
 from ha_masters.node.host.web import WebError
 
@@ -123,6 +125,7 @@ class OffsiteCopier:
             pools=tuple(pool.name for pool in pools.pools) if pools else (),
             volumes=volumes,
             load_balancers=load_balancers,
+            webhooks=self._webhooks(machine),
         )
         there = self._buckets(target.folder.bucket)
         _once(partial(there.write, copy.manifest, manifest.to_json().encode(), match="0"))
@@ -142,6 +145,12 @@ class OffsiteCopier:
             return tuple(map(_qualified, claims)), tuple(_qualified(each["metadata"]) for each in services)
         except (WebError, OSError, KeyError):
             return None, None
+
+    def _webhooks(self, machine: Machine) -> tuple[ClosedWebhook, ...] | None:
+        try:
+            return closed_webhooks(ApiserverClient(machine, self._root).get)
+        except (WebError, OSError):
+            return None
 
 
 def _qualified(named: dict[str, str]) -> str:

@@ -17,5 +17,6 @@ addons.py              the add-on loop: manifests and Node objects, kept as they
 former_cluster.py      deletes the Nodes in another cluster's snapshot
 scaling.py             CoreDNS' replicas follow the number of Nodes
 probes.py              probes of the cluster, for the status
+webhooks.py            admission webhooks that can lock the cluster out
 pruning.py             base add-ons that nobody asks for any more end
 """

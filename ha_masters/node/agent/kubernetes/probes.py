@@ -1,4 +1,4 @@
-"""Probes the API through the cluster's addresses, and checks the base add-ons and this master's Node.
+"""Probes the API through the cluster's addresses, and checks the base add-ons, this master's Node and admission webhooks.
 
 A master owns these addresses, so its own API server answers and the load balancer isn't involved. The probe still passes
 this machine's routes and kube-proxy's rules, as clients' packets do. It therefore fails if a Service has taken an address,
@@ -11,15 +11,19 @@ import socket
 import ssl
 import time
 from collections.abc import Hashable, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import quote
 
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.kubernetes.local_apiserver import LocalHost
+from ha_masters.node.agent.kubernetes.webhooks import closed_webhooks, has_ready_pod
 from ha_masters.node.contract.base_addons import LABEL
 from ha_masters.node.contract.metadata import Machine
+from ha_masters.node.contract.pool_status import MOST_LISTED
 from ha_masters.node.contract.status_probes import Probe, Probes
+from ha_masters.node.contract.webhooks import ClosedWebhook
 from ha_masters.node.host import paths
 from ha_masters.node.host.files import under
 from ha_masters.node.host.rest import Object
@@ -75,6 +79,8 @@ class Prober:
         # A new address gets its route within 30 s. New add-ons wait for the first workers to boot.
         self._address_grace, self._addon_grace = Grace(EVERY_SECONDS, 60.0), Grace(120.0, 300.0)
         self._node_grace = Grace(ADDONS_EVERY_SECONDS, 60.0)
+        self._webhook_grace = Grace(30.0, 30.0)
+        self._webhooks: tuple[ClosedWebhook, ...] = ()
         self._addons: tuple[Probe, ...] = ()
         self._node: Probe | None = None
         self._addons_due = float("-inf")
@@ -97,6 +103,7 @@ class Prober:
             self._address_grace.restart()
             self._addon_grace.restart()
             self._node_grace.restart()
+            self._webhook_grace.restart()
             self.probes, self._addons_due = None, now
             return
         ca_file = under(self._root, paths.secret("ca.crt"))
@@ -107,7 +114,26 @@ class Prober:
             self._addons_due = now + ADDONS_EVERY_SECONDS
             self._addons = self._addon_grace.apply(self._addon_results(), now)
             [self._node] = self._node_grace.apply([self._node_result()], now)
-        self.probes = Probes(self._address_grace.apply(results, now), self._addons, self._node)
+            self._webhooks = self._critical_webhooks(now)
+        self.probes = Probes(
+            self._address_grace.apply(results, now), self._addons, self._node, self._webhooks
+        )
+
+    def _critical_webhooks(self, now: float) -> tuple[ClosedWebhook, ...]:
+        """Returns those that could lock the cluster out; the last ones if the API fails, which the other probes report."""
+        try:
+            client, wall = ApiserverClient(self._machine, self._root), datetime.now(UTC)
+            with client.one_connection():
+                found = [each for each in closed_webhooks(client.get) if each.covers]
+                results = [
+                    Result(service, "" if has_ready_pod(client.get, service, wall) else "no ready pod")
+                    for service in {each.service for each in found}
+                ]
+        except (WebError, OSError):
+            return self._webhooks
+        down = {probe.name for probe in self._webhook_grace.apply(results, now) if probe.problem}
+        marked = (replace(each, down=each.service in down) for each in found)
+        return tuple(sorted(marked, key=lambda each: not each.down)[:MOST_LISTED])
 
     def _node_result(self) -> Result:
         name = self._machine.node_name

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -84,6 +85,9 @@ class Master:
             SimpleNamespace(api_addresses=(ADDRESS,), config=SimpleNamespace(api_port=443), node_name="m"),
             root,
         )
+
+    def one_connection(self):
+        return nullcontext()
 
     def get(self, path):
         if self.dns is None:
