@@ -84,6 +84,7 @@ nav:
       - guides/what-can-go-wrong.md
       - guides/interrupted-updates.md
       - guides/etcd-space.md
+      - guides/webhooks.md
       - guides/zone-outage.md
   - Security:
       - guides/permissions.md

@@ -43,6 +43,7 @@ COMMANDS: Mapping[str, Command] = {
     "applied": Command("Check whether this commit and config are deployed", "applied:cli"),
     "adopt": Command("Import what an interrupted update left unrecorded", "adopt.command:cli"),
     "support-bundle": Command("Write an archive for a bug report", "support_bundle.command:cli"),
+    "kubeconfig": Command("Print the administrator's kubeconfig", "kubeconfig:cli"),
     "token": Command("Get a Google ID token for kubectl", "token.command:cli"),
     "selftest": Command("Test a throwaway cluster in your project", "selftest.command:cli"),
     "pin": Command("Pin a Kubernetes or etcd release by its digests", "pin.command:cli"),

@@ -45,8 +45,8 @@ class Engine:
     def version(self) -> str:
         return self._finished(["pulumi", "version"], {"PULUMI_SKIP_UPDATE_CHECK": "true"}).stdout.strip()
 
-    def export(self) -> State:
-        return dict(json.loads(self._run("stack", "export")))
+    def export(self, *, show_secrets: bool = False) -> State:
+        return dict(json.loads(self._run("stack", "export", *(["--show-secrets"] if show_secrets else []))))
 
     def config(self) -> dict[str, str]:
         """Returns the stack's config and the project's, by full key. An object is JSON. Secrets are decrypted."""

@@ -12,6 +12,7 @@ from ha_masters.config.versions import minor
 from ha_masters.gates import verdicts
 from ha_masters.gates.cluster_reader import ClusterReader
 from ha_masters.gates.cluster_status import OPEN, ClusterStatus, Verdict
+from ha_masters.gates.verdicts.webhooks import explained
 from ha_masters.google.compute import service_path
 from ha_masters.google.machine import Place
 from ha_masters.google.shared_balancers import balancers
@@ -176,7 +177,8 @@ def pools(reader: ClusterReader, props: Props) -> Verdict:
         passed = Pools.parse(former) if former else None
     except FormatError:  # A later release wrote it.
         passed = None
-    return verdicts.pools_settled(reader.cluster(props["bucket"]), asked, passed)
+    seen = reader.cluster(props["bucket"])
+    return explained(verdicts.pools_settled(seen, asked, passed), seen)
 
 
 def pools_told(reader: ClusterReader, props: Props) -> Verdict:
@@ -205,7 +207,7 @@ def pools_leave(reader: ClusterReader, props: Props) -> Verdict:
         POOLS, emptied.to_json(), on=seen.pools_generation
     ):
         return Verdict(False, "another update has written different node pools to the cluster's bucket")
-    return verdicts.pools_settled(seen, emptied)
+    return explained(verdicts.pools_settled(seen, emptied), seen)
 
 
 def pool_guard(reader: ClusterReader, props: Props) -> Verdict:

@@ -13,6 +13,7 @@ from ha_masters.checks.health.network_policy import unenforced
 from ha_masters.checks.health.public_ranges import public_ranges
 from ha_masters.checks.health.reservations import small_reservations
 from ha_masters.checks.health.security import security_warnings
+from ha_masters.checks.health.webhooks import webhook_warnings
 from ha_masters.config import LeaseSpec, StackConfig
 from ha_masters.config.attached import DEPRECATED, SHUT_DOWN, SUCCESSOR
 from ha_masters.config.feature_gates import REQUIRED
@@ -30,6 +31,7 @@ def warnings(config: StackConfig, present: Present | Unseen | None) -> tuple[str
         *public_ranges(config),
         *security_warnings(config.security),
         *unenforced(present),
+        *webhook_warnings(present),
     )
 
 
