@@ -75,7 +75,7 @@ down: setup ## Stops the lab and its machines; the next `make up` continues with
 	@$(LAB) down
 
 .PHONY: clean
-clean: setup ## Deletes the compiler's cache; with ALL=1 also the built programs and images
+clean: setup ## Deletes the compiler's cache; with ALL=1 also downloads, built programs and images
 	@$(LAB) clean $(if $(ALL),--all)
 
 .PHONY: model

@@ -88,6 +88,17 @@ def endpoints(url: str) -> dict[str, str]:
     }
 
 
+def provider(url: str, *, published: bool) -> dict[str, str]:
+    """Returns what depends on the provider. The published one speaks Compute Engine's beta API, and the lab's v1.
+
+    The published one lists regions at Google whatever its endpoint (pulumi/pulumi-gcp, `provider/resources.go`).
+    """
+    return {
+        "GOOGLE_COMPUTE_CUSTOM_ENDPOINT": f"{url}/compute/{'beta' if published else 'v1'}/",
+        "PULUMI_GCP_SKIP_REGION_VALIDATION": "true",
+    }
+
+
 def gcloud(url: str, project: str, region: str, state: Path) -> dict[str, str]:
     """Returns variables for gcloud. The token lies in a file: gcloud takes none from the environment."""
     made = {
@@ -117,17 +128,25 @@ def prepare(state: Path, plugins: Path | None) -> None:
         (state / name).mkdir(parents=True, exist_ok=True)
     files.write(state / "token", TOKEN, mode=0o600)
     link = state / "pulumi" / "plugins"
-    target = plugins or Path.home() / ".pulumi" / "plugins"
+    target = plugins or _own_plugins(link)
     if link.is_symlink() and link.readlink() != target:
         link.unlink()
     if not link.exists() and not link.is_symlink():
         link.symlink_to(target)
 
 
-def exports(variables: dict[str, str], path: Path | None) -> str:
-    """Returns lines for `eval` in a POSIX shell. Evaluating twice does no harm."""
+def _own_plugins(link: Path) -> Path:
+    """In a shell with `lab env`, PULUMI_HOME is the lab's own, and `link` leads to the plugins if it exists."""
+    default = Path.home() / ".pulumi"
+    found = (Path(os.environ.get("PULUMI_HOME") or default) / "plugins").resolve()
+    return default / "plugins" if found == link.parent.resolve() / link.name else found
+
+
+def exports(variables: dict[str, str], path: Path | None, first: Path | None = None) -> str:
+    """Returns lines for `eval` in a POSIX shell; PATH then begins with `first` and `path`. Evaluating twice does no harm."""
     lines = [f"unset {' '.join(FORGOTTEN)}"]
     lines += [f"export {name}={shlex.quote(value)}" for name, value in sorted(variables.items())]
-    if path and str(path) not in os.environ.get("PATH", "").split(os.pathsep)[:1]:
-        lines.append(f'export PATH={shlex.quote(str(path))}:"$PATH"')
+    folders = [str(folder) for folder in (first, path) if folder]
+    if os.get_exec_path()[: len(folders)] != folders:
+        lines.append(f'export PATH={shlex.quote(os.pathsep.join(folders))}:"$PATH"')
     return "\n".join(lines)

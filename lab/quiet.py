@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Final
 
 from ha_masters.lab.settings import default_name, labs
+from ha_masters.lab.toolchain.place import HINT_VARIABLE
 
 MAX_LINES: Final = 40
 _SECTIONS: Final = ("Diagnostics:", "Outputs:", "Resources:")
@@ -48,6 +49,8 @@ def run(command: Sequence[str], log: Path) -> int:
     with log.open("wb") as file:
         code = subprocess.run(command, stdout=file, stderr=subprocess.STDOUT, check=False).returncode
     print("\n".join(summary(log.read_text(errors="replace").splitlines())))
+    if code and (hint := os.environ.get(HINT_VARIABLE)):
+        print(hint)
     return code
 
 

@@ -32,10 +32,10 @@ def guests(kind: str, state: Path) -> MakeGuests:
 
 
 def _machines(lab: Lab, state: Path, kind: str) -> Guests:
-    from ha_masters.lab.machines import image, tag, trixie
+    from ha_masters.lab.machines import boot_image, tag, trixie
     from ha_masters.lab.machines.addons import FleetWithAddons
 
-    built = trixie.ensure(addons=False) if kind == "trixie" else image.ensure(addons=False)
+    built = trixie.ensure(addons=False) if kind == "trixie" else boot_image.ensure(addons=False)
     return FleetWithAddons(lab, state / "machines", tag(state), built)
 
 

@@ -10,7 +10,7 @@ settings.json   port, profile, guests, project, region: chosen at the first `up`
 process.json    pid and start time of the simulator, while it runs
 simulator/      its state and endpoint.json; machines/ below it: disks and consoles;  simulator.log  what it said
 kubeconfig      of the stack that was asked for last
-backend/, pulumi/, gcloud/, token   what `lab env` points at
+backend/, pulumi/, gcloud/, lab-bin/, token   what `lab env` points at
 """
 
 from __future__ import annotations
@@ -43,6 +43,7 @@ from ha_masters.lab.settings import (
     labs,
     typed,
 )
+from ha_masters.lab.toolchain import place, wrapper
 
 _START_SECONDS = 60.0
 _ANSWER_SECONDS = 10.0
@@ -84,6 +85,11 @@ class Session:
     @property
     def kubeconfig(self) -> Path:
         return self.state / "kubeconfig"
+
+    @property
+    def wrapper_bin(self) -> Path:
+        """Comes first on PATH."""
+        return self.state / wrapper.FOLDER
 
     @property
     def has_machines(self) -> bool:
@@ -173,12 +179,16 @@ class Session:
             raise LabError(said or f"{path}: {reply.status_code}")
         return reply
 
-    def remember_toolchain(self, bin_: Path, home: Path | None, variables: dict[str, str]) -> None:
+    def remember_toolchain(
+        self, bin_: Path, home: Path | None, variables: dict[str, str], *, published: bool = False
+    ) -> None:
         """Spares `environment` a look at the toolchain. PATH and the engine's home are the lab's own business."""
         kept = {k: v for k, v in variables.items() if k not in ("PATH", "PULUMI_HOME")}
         self.state.mkdir(parents=True, exist_ok=True)
         environment.prepare(self.state, home / "plugins" if home else None)
-        write_json(self.state / "toolchain.json", {"bin": str(bin_), "variables": kept})
+        write_json(
+            self.state / "toolchain.json", {"bin": str(bin_), "variables": kept, "published": published}
+        )
 
     def toolchain_bin(self) -> Path | None:
         found = read_json(self.state / "toolchain.json")
@@ -189,18 +199,20 @@ class Session:
         settings = self.settings
         if settings is None:
             raise LabError(f"There is no lab {self.name} yet. Create it: {typed(self.name, 'up')}")
-        toolchain = read_json(self.state / "toolchain.json") or {"variables": {}}
+        toolchain = read_json(self.state / "toolchain.json") or {"variables": {}, "published": True}
+        published = bool(toolchain.get("published"))
         where = (self.url, settings.project, settings.region)
         made: dict[str, str] = dict(toolchain["variables"])
         made |= environment.google(*where) | environment.gcloud(*where, self.state)
+        made |= environment.provider(self.url, published=published)
+        made[place.HINT_VARIABLE] = place.HINT if published else ""
         return made | environment.pulumi(self.state) | {"LAB_NAME": self.name}
 
     def environment(self) -> dict[str, str]:
         """A whole environment for a child process: this one's, without real credentials, pointed at the lab."""
         made = {k: v for k, v in os.environ.items() if k not in environment.FORGOTTEN} | self.variables()
-        if bin_ := self.toolchain_bin():
-            made["PATH"] = os.pathsep.join([str(bin_), made.get("PATH", os.defpath)])
-        return made
+        folders = (self.wrapper_bin, self.toolchain_bin(), made.get("PATH", os.defpath))
+        return made | {"PATH": os.pathsep.join(str(folder) for folder in folders if folder)}
 
     def _settle(self, profile: str | None, guests: str | None, port: int | None) -> Settings:
         known = self.settings
@@ -218,6 +230,7 @@ class Session:
         write_json(self.state / "settings.json", asdict(settings))
         if not (self.state / "toolchain.json").exists():
             environment.prepare(self.state, None)
+        wrapper.write(self.state)
         return settings
 
     def _start(self, settings: Settings) -> None:

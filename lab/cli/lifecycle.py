@@ -75,7 +75,7 @@ def show(path: Path, lines: int, *, follow: bool) -> None:
 
 def env(given: argparse.Namespace) -> None:
     session = existing(given)
-    print(environment.exports(session.variables(), session.toolchain_bin()))
+    print(environment.exports(session.variables(), session.toolchain_bin(), session.wrapper_bin))
     if not session.running():
         print(f"lab: {session.name} is down; start it with: {typed(session.name, 'up')}", file=sys.stderr)
 

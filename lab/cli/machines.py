@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import os
 import sys
+from functools import partial
 from pathlib import Path
 
 from ha_masters.lab.cli.lifecycle import show
@@ -13,6 +14,9 @@ from ha_masters.lab.machines.container import entered
 from ha_masters.lab.session import Session
 from ha_masters.lab.settings import LabError, typed
 from ha_masters.lab.simulator.client import Client
+from ha_masters.lab.toolchain import kubernetes
+from ha_masters.lab.toolchain.build import ToolchainUnavailableError
+from ha_masters.lab.toolchain.kubernetes import published
 
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
@@ -100,12 +104,12 @@ def entering(session: Session) -> list[str]:
 
 
 def outside(session: Session) -> dict[str, str]:
-    """The environment there: kubectl as built, and the lab's kubeconfig unless the caller has one of his own."""
-    from ha_masters.lab.toolchain import kubernetes
-
-    built = kubernetes.ensure(
-        "kubernetes", lambda line: print(line, file=sys.stderr, flush=True), only=("kubectl",)
-    )
+    """The environment there: the lab's kubectl, and the lab's kubeconfig unless the caller has one of his own."""
+    progress = partial(print, file=sys.stderr, flush=True)
+    try:
+        built = published.ensure(progress) or kubernetes.ensure("kubernetes", progress, only=("kubectl",))
+    except ToolchainUnavailableError as error:
+        raise LabError(str(error)) from error
     path = os.pathsep.join([str(built), os.environ.get("PATH", os.defpath)])
     return {"KUBECONFIG": str(session.kubeconfig)} | os.environ | {"PATH": path}
 

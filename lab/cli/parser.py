@@ -43,7 +43,10 @@ def _lab(command: Callable[[Command, str], argparse.ArgumentParser]) -> None:
     )
     made.add_argument("--port", type=int, help="the simulator's port; chosen at the first up, then kept")
     made.add_argument(
-        "--no-toolchain", dest="toolchain", action="store_false", help="don't build Pulumi and its providers"
+        "--no-toolchain",
+        dest="toolchain",
+        action="store_false",
+        help="don't download or build Pulumi and its providers",
     )
     made.add_argument("--stack", help="also build what this stack needs, such as CoreDNS for node pools")
     command(lifecycle.down, "Stop the lab and power off its machines. Its state is kept.")

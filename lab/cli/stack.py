@@ -15,6 +15,8 @@ from ha_masters.lab.cli.selection import existing, up
 from ha_masters.lab.session import Session
 from ha_masters.lab.settings import LabError, typed
 
+_NOT_FOUND = 127
+"""The exit code of `env`, and of the lab's wrapper, for a command that is not on PATH."""
 _PAUSE_SECONDS = 0.5
 _SILENCE = timedelta(seconds=15)
 """A kubelet renews its node's lease every 10 s."""
@@ -90,19 +92,16 @@ def ready(items: list[dict[str, Any]], now: datetime) -> set[str]:
 def _pulumi(session: Session, stack: str, output: str, *flags: str) -> str:
     """A stack's output. The program's folder is the caller's, as for `pulumi` itself."""
     command = ["pulumi", "stack", "output", output, *flags, "--stack", stack]
-    try:
-        done = subprocess.run(
-            command,
-            env=session.environment(),
-            capture_output=True,
-            text=True,
-            check=False,
-            stdin=subprocess.DEVNULL,
-        )
-    except FileNotFoundError as error:
-        raise LabError(
-            f"Pulumi is not installed in this lab. Create it: {typed(session.name, 'up')}"
-        ) from error
+    done = subprocess.run(
+        ["env", *command],
+        env=session.environment(),
+        capture_output=True,
+        text=True,
+        check=False,
+        stdin=subprocess.DEVNULL,
+    )
+    if done.returncode == _NOT_FOUND:
+        raise LabError(f"Pulumi is not installed in this lab. Create it: {typed(session.name, 'up')}")
     if done.returncode:
         raise LabError(f"`{' '.join(command)}` failed:\n{done.stderr.strip()}\nIs the stack up? pulumi up")
     return done.stdout

@@ -3,30 +3,38 @@
 from __future__ import annotations
 
 import argparse
+import shutil
 from collections.abc import Callable
 from pathlib import Path
 
 import yaml
 
+from ha_masters.lab import toolchain
 from ha_masters.lab.machines import host
 from ha_masters.lab.session import Session
 from ha_masters.lab.settings import MACHINES, LabError, program, typed
+from ha_masters.lab.toolchain import published
+from ha_masters.lab.toolchain.build import ToolchainUnavailableError
 
 
 def up(given: argparse.Namespace) -> None:
+    try:
+        published.forced()
+    except ToolchainUnavailableError as error:
+        raise LabError(str(error)) from error
     session = Session.named(given.name)
     known = session.settings
     guests, why = choose(given.guests, known.guests if known else None, host.obstacle(host.look()))
 
-    def toolchain() -> None:
+    def engine() -> None:
         if given.toolchain:
             _ensure_toolchain(session)
 
     pools = bool(given.stack) and has_pools(Path(f"Pulumi.{given.stack}.yaml"))
     if guests in MACHINES and (pools or not session.running()):
-        _ensure_machines(toolchain, guests=guests, addons=pools)
+        _ensure_machines(engine, guests=guests, addons=pools)
     else:
-        toolchain()
+        engine()
     fresh = session.up(profile=given.profile, guests=guests, port=given.port)
     status = session.status()
     word = "is up" if fresh else "was up already"
@@ -74,12 +82,15 @@ def has_pools(stack_file: Path) -> bool:
 
 def _ensure_machines(meanwhile: Callable[[], None], *, guests: str, addons: bool) -> None:
     """Runs `meanwhile` too. Imported here: nothing else needs the image."""
-    from ha_masters.lab.machines import trixie
+    from ha_masters.lab.machines import boot_image, trixie
     from ha_masters.lab.machines.bare import image, publish
-    from ha_masters.lab.machines.image import ImageUnavailableError, ensure
-    from ha_masters.lab.toolchain.build import ToolchainUnavailableError
+    from ha_masters.lab.machines.image import ImageUnavailableError
     from ha_masters.lab.toolchain.golang import BuildFailedError
 
+    if guests == "bare" and shutil.which("go") is None:
+        raise LabError(
+            "Bare machines are built from source. Install Go 1.26 or later, or use --guests machines."
+        )
     try:
         host.prepare(_progress)
         if guests == "bare":
@@ -87,7 +98,7 @@ def _ensure_machines(meanwhile: Callable[[], None], *, guests: str, addons: bool
             image.ensure(_progress)
             publish.ensure(_progress)
         else:
-            ensure(_progress, addons=addons, meanwhile=meanwhile)
+            boot_image.ensure(_progress, addons=addons, meanwhile=meanwhile)
         if guests == "trixie":
             trixie.ensure(_progress, addons=addons)
     except host.HostError as error:
@@ -97,15 +108,12 @@ def _ensure_machines(meanwhile: Callable[[], None], *, guests: str, addons: bool
 
 
 def _ensure_toolchain(session: Session) -> None:
-    """Imported here: the other commands need none."""
-    from ha_masters.lab import toolchain
-
     try:
         found = toolchain.ensure(_progress)
     except Exception as error:
         without = f"Without the engine: {program()} up --no-toolchain"
-        raise LabError(f"The toolchain could not be built: {error}\n{without}") from error
-    session.remember_toolchain(found.bin, found.home, found.environment())
+        raise LabError(f"Pulumi could not be installed: {error}\n{without}") from error
+    session.remember_toolchain(found.bin, found.home, found.environment(), published=found.published)
 
 
 def _progress(line: str) -> None:

@@ -1,4 +1,4 @@
-"""`python -m lab.machines` installs and builds what machines need, where they can run, and says so where they can't.
+"""`python -m lab.machines` builds from source what machines need, where they can run, and says so where they can't.
 
 What is to run on them besides is built too, by its group's name in `lab.toolchain.kubernetes.recipe`, as in
 `python -m lab.machines conformance`.
@@ -7,6 +7,7 @@ What is to run on them besides is built too, by its group's name in `lab.toolcha
 from __future__ import annotations
 
 import sys
+from dataclasses import replace
 
 from ha_masters.lab.machines import host, image
 from ha_masters.lab.toolchain import kubernetes
@@ -15,7 +16,7 @@ from ha_masters.lab.toolchain.golang import BuildFailedError
 
 
 def main() -> int:
-    if why := host.obstacle(host.look()):
+    if why := host.obstacle(replace(host.look(), may_download=False)):
         print(f"No machine can run here: {why}.")
         return 0
     try:

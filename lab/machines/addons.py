@@ -14,7 +14,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
-from ha_masters.lab.machines import image, network_policies
+from ha_masters.lab.machines import boot_image, image, network_policies
 from ha_masters.lab.machines.container import Container, ContainerError
 from ha_masters.lab.machines.image import archive
 from ha_masters.lab.machines.image.recipe import ContainerImage
@@ -69,8 +69,8 @@ def lacking(machines: Iterable[Container], marker: str = image.HAS_ADDONS) -> li
 
 def supply(machines: Sequence[Container]) -> None:
     """Builds the add-ons if need be, and imports them. A machine that is booting or off stays lacking."""
-    built = image.ensure(log.warning)
-    addons = [each for each in image.containers(built, log.warning) if each.is_addon]
+    built = boot_image.ensure(log.warning)
+    addons = [each for each in boot_image.containers(built, log.warning) if each.is_addon]
     _hand_out(addons, machines, image.HAS_ADDONS)
 
 

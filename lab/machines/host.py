@@ -12,6 +12,7 @@ from typing import Final
 
 from ha_masters.lab.machines import cgroups
 from ha_masters.lab.settings import program
+from ha_masters.lab.toolchain.place import SOURCE, VARIABLE
 
 PACKAGES: Final = {
     "systemd-nspawn": "systemd-container",
@@ -56,6 +57,7 @@ class Host:
     confined: bool
     controllers: frozenset[str]
     programs: frozenset[str]
+    may_download: bool = False
 
 
 def look() -> Host:
@@ -66,6 +68,7 @@ def look() -> Host:
         cgroups.confined(),
         cgroups.controllers(),
         frozenset(name for name in (*PACKAGES, "go") if shutil.which(name)),
+        may_download=os.environ.get(VARIABLE) != SOURCE,
     )
 
 
@@ -85,7 +88,7 @@ def obstacle(host: Host) -> str:
             "this container's processes lie in the root of its cgroups, and machines need a part of them"
             " (start it with --privileged --cgroupns=host)"
         )
-    if "go" not in host.programs:
+    if "go" not in host.programs and not host.may_download:
         return "there is no Go to build Kubernetes with (1.26 or newer)"
     return ""
 

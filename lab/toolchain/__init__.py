@@ -1,11 +1,15 @@
-"""The engine and the providers that run the program: the installed official ones, or the same built from Go modules.
+"""The engine and the providers that run the program: installed, downloaded, or built from Go modules.
 
     toolchain = ensure()
     subprocess.run(["pulumi", "preview"], env=os.environ | toolchain.environment())
 
 How the pieces fit:
 
-choose.py     decides: are an official `pulumi` and its plugins here, or must they be built
+published.py  decides between downloads and a source build
+releases.py   where the publishers keep their files
+download.py   downloads and verifies one file
+choose.py     whether an installed `pulumi` and its plugins can run the program
+wrapper.py    the `pulumi` command of a lab, whose plugins can't reach Google
 recipe.py     what is built from what, and the key that names the result
 build.py      runs Go, tells how far it is, and puts each finished executable in its place
 engine/       the Go module that pins the engine and CLI
@@ -22,13 +26,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from . import automatic_log, build
+from . import automatic_log, build, published
 from .place import Toolchain
 
 
 def ensure(progress: Callable[[str], None] = print) -> Toolchain:
-    """As `build.ensure`, with an engine that writes no automatic log where it was built here."""
-    toolchain = build.ensure(progress)
+    """As `build.ensure`, but downloads come before a build. An engine in the cache writes no automatic log."""
+    toolchain = published.engine(progress) or build.ensure(progress)
     if toolchain.home:
         automatic_log.leave_out(toolchain.home)
     return toolchain

@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from .place import cache
+from . import wrapper
+from .place import VARIABLE, cache
 
 Version = tuple[int, int, int]
 
@@ -52,16 +53,19 @@ def look(names: tuple[str, ...]) -> Installed:
     """What is installed, without starting more than `pulumi version`.
 
     One that was built here is nobody's: in a shell that speaks to a lab it comes first, with its plugins for a home, and
-    the lab would be told to look for those in the user's own.
+    the lab would be told to look for those in the user's own. Nothing installed counts while a toolchain is forced.
     """
-    pulumi = shutil.which("pulumi")
+    if os.environ.get(VARIABLE):
+        return Installed()
+    path = (folder for folder in os.get_exec_path() if Path(folder).name != wrapper.FOLDER)
+    pulumi = shutil.which("pulumi", path=os.pathsep.join(path))
     if pulumi is None or Path(pulumi).resolve().is_relative_to(cache().resolve()):
         return Installed()
     environment = os.environ | {"PULUMI_SKIP_UPDATE_CHECK": "true"}
     answer = subprocess.run(
         [pulumi, "version"], capture_output=True, text=True, check=False, timeout=60, env=environment
     )
-    folder = Path(os.environ.get("PULUMI_HOME", Path.home() / ".pulumi")) / "plugins"
+    folder = Path(os.environ.get("PULUMI_HOME") or Path.home() / ".pulumi") / "plugins"
     found: dict[str, frozenset[str | None]] = {}
     for name in names:
         versions: set[str | None] = {

@@ -7,6 +7,15 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
+VARIABLE, SOURCE, DOWNLOAD = "HA_MASTERS_TOOLCHAIN", "source", "download"
+
+HINT_VARIABLE = "HA_MASTERS_LAB_HINT"
+"""Holds what to print after a failed update."""
+HINT = (
+    "This lab runs Pulumi's published plugins, which may send requests that the simulator rejects."
+    f" To use the tested ones, install Go, export {VARIABLE}={SOURCE}, and run `lab reset` and `lab up`."
+)
+
 # Each keeps the engine from asking the network for something that the lab has, or does not want.
 QUIET: dict[str, str] = {
     "PULUMI_AUTOMATION_API_SKIP_VERSION_CHECK": "true",
@@ -20,12 +29,18 @@ QUIET: dict[str, str] = {
 class Toolchain:
     """An engine with its plugins.
 
-    `bin` holds `pulumi` and, where it was built, the language host. `home` is the engine's home (PULUMI_HOME) with
-    the built providers, or None where the official ones are used, which are found in the user's own.
+    `bin` holds `pulumi` and its language host. `home` is the engine's home (PULUMI_HOME) with
+    the built or `downloaded` providers, or None where the user's own are used.
     """
 
     bin: Path
     home: Path | None = None
+    downloaded: bool = False
+
+    @property
+    def published(self) -> bool:
+        """Whether the plugins are Pulumi's own, and not the lab's."""
+        return self.downloaded or self.home is None
 
     def environment(self) -> dict[str, str]:
         """Variables to add to a command's environment."""

@@ -5,6 +5,7 @@
 
 recipe.py   what is built from what, and the key that names the result
 build.py    builds it
+published.py  downloads etcd and Kubernetes instead, for a lab's machines
 edited.py   builds from an edited copy of a module
 etcd/       the Go module that pins etcd
 binaries/   the Go module that pins Kubernetes

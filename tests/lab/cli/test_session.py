@@ -166,7 +166,7 @@ def test_the_environment_points_at_the_lab_and_forgets_real_credentials(session,
     up(session)
     made = session.environment()
     assert "GOOGLE_CREDENTIALS" not in made
-    assert made["GOOGLE_COMPUTE_CUSTOM_ENDPOINT"] == f"{session.url}/compute/v1/"
+    assert made["GOOGLE_COMPUTE_CUSTOM_ENDPOINT"] == f"{session.url}/compute/beta/"
     assert made["PULUMI_BACKEND_URL"] == f"file://{session.state}/backend?metadata=skip"
     for folder in ("backend", "pulumi", "gcloud"):
         assert (session.state / folder).is_dir()

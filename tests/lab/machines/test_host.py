@@ -43,6 +43,7 @@ FORMER = replace(
         ),
         pytest.param(replace(WELL, confined=True), "--cgroupns=host", id="a container's part"),
         pytest.param(replace(WELL, programs=frozenset(PACKAGES)), "no Go", id="no Go"),
+        pytest.param(replace(WELL, programs=frozenset(PACKAGES), may_download=True), "", id="downloads"),
     ],
 )
 def test_obstacles(there: Host, why: str) -> None:

@@ -58,6 +58,7 @@ def test_what_was_built_here_is_not_taken_for_an_official_one(
     provider = built / "home" / "plugins" / "resource-gcp-v10.2.0" / "pulumi-resource-gcp"
     provider.parent.mkdir(parents=True)
     provider.touch()
+    monkeypatch.delenv("HA_MASTERS_TOOLCHAIN")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     monkeypatch.setenv("PATH", str(engine.parent), prepend=":")
     monkeypatch.setenv("PULUMI_HOME", str(built / "home"))
