@@ -19,7 +19,7 @@ from ha_masters.google import kms
 from ha_masters.google.running import google as running_google
 from ha_masters.google.side_by_side import Outcome, side_by_side, why
 from ha_masters.google.transport import READ_DEADLINE_SECONDS, Google
-from ha_masters.node.contract import bucket_layout
+from ha_masters.node.contract import bucket_layout, metadata
 from ha_masters.state.facts import Standing
 
 ROLE = "roles/cloudkms.cryptoKeyEncrypterDecrypter"
@@ -77,7 +77,7 @@ def key_lines(standing: Standing, config: StackConfig, google: Google) -> list[L
 
 
 def _users(standing: Standing, config: StackConfig, google: Google) -> dict[str, Callable[[], str]]:
-    """Returns what an existing master's replacement reads, and how to find its key version."""
+    """Returns what an existing machine's replacement reads, and how to find its key version."""
     names, users = Names(config.cluster_name, config.project), dict[str, Callable[[], str]]()
 
     def disk_version(path: str) -> str:
@@ -89,7 +89,9 @@ def _users(standing: Standing, config: StackConfig, google: Google) -> dict[str,
             path = f"projects/{config.project}/zones/{replica.zone}/disks/{disk}"
             users[f"the disk {disk}"] = partial(disk_version, path)
             users[f"the secret {secret}"] = partial(kms.secret_version, google, config.project, secret)
-    for archive in {bucket_layout.release(master.agent) for master in standing.masters if master.agent}:
+    digests = {master.agent for master in standing.masters}
+    digests |= {pool.attributes.get(metadata.AGENT_SHA256, "") for pool in standing.pools}
+    for archive in map(bucket_layout.release, sorted(digests - {""})):
         users[f"the object {archive}"] = partial(kms.object_version, google, names.bucket, archive)
     return users
 

@@ -12,7 +12,7 @@ from ha_masters.checks.preflight import kms_key
 from ha_masters.checks.preflight.judge import judge
 from ha_masters.checks.preflight.snapshot_location import snapshot_lines
 from ha_masters.lab.simulator.client import Client
-from ha_masters.state.facts import KnownDisk, KnownMaster, Standing
+from ha_masters.state.facts import KnownDisk, KnownMaster, KnownPool, Standing
 from tests.components.preflight.projects import project, stack, through
 from tests.lab.simulator.customer_keys import KEY, ROLE, agents, create_granted_key, create_secret, set_state
 from tests.lab.simulator.kms import create_key, grant
@@ -77,6 +77,17 @@ def test_version_that_is_still_in_use_after_a_rotation_must_stay_enabled(
     (problem,) = problems()
     assert problem.startswith("stop: ")
     assert f"{user} is DISABLED" in problem
+
+
+def test_version_of_the_workers_archive_must_stay_enabled(cloud: Client) -> None:
+    create_granted_key(cloud.url)
+    archive(cloud)
+    cloud.post(f"/v1/{KEY}/cryptoKeyVersions", {})
+    cloud.post(f"/v1/{KEY}:updatePrimaryVersion", {"cryptoKeyVersionId": "2"})
+    set_state(cloud.url, "DISABLED")
+    pool = KnownPool("web", {}, attributes={"agent-sha256": "abc"})
+    (problem,) = problems(Standing(masters=(KnownMaster("m1-b", "europe-west1-b"),), pools=(pool,)))
+    assert "agent/abc.pyz is DISABLED" in problem
 
 
 def test_each_service_agent_needs_a_grant_on_the_key_its_ring_or_its_project(cloud: Client) -> None:
