@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from ha_masters.lab.machines import image
+from ha_masters.lab.machines import boot_image, image
 from ha_masters.lab.machines.image import recipe, root
 from ha_masters.lab.machines.image.build import Progress
 from ha_masters.lab.toolchain.lock import held
@@ -40,7 +40,7 @@ class TrixieImage(image.Image):
 
 def ensure(progress: Progress = print, *, addons: bool = True) -> TrixieImage:
     """Returns the image, built if need be. Raises what `image.ensure` raises."""
-    default = image.ensure(progress, addons=addons)
+    default = boot_image.ensure(progress, addons=addons)
     built = TrixieImage(default.folder)
     with held(built.root.with_suffix(".lock"), "another process builds the image of Debian 13", progress):
         if not built.root.exists():
