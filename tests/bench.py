@@ -217,6 +217,7 @@ BENCHMARKS: dict[str, tuple[str, Callable[[], None]]] = {
     "preview": (f"A preview with nothing to do, beside {BASELINE}", _beside_release),
     "sizes": ("The first update, by number of masters", _by_size),
     "terraform": ("Beside terraform", _beside_terraform),
+    "downloads": ("The first run, with downloads", partial(_reported_by, "tests/e2e/test_downloads.py")),
     "masters": ("Live masters", bench.main),
     "rollout": ("Planning a rollout of many nodes", partial(_module, "tests.node.agent.workers.bench")),
     "input": ("Reading large settings and manifests", partial(_module, "tests.components.config.bench")),
