@@ -10,6 +10,7 @@ reservations.py  the warning about small system reservations
 security.py      warnings about protections that are off
 address.py       checks the forwarding and firewall rules in front of the API
 reachability.py  whether the API answers at its address
+kubelets.py      masters with a broken kubelet or a NotReady Node
 workers.py       problems of node pools and base add-ons
 webhooks.py      admission webhooks that lock the cluster out, or could
 public_ranges.py  cluster ranges that hide part of the Internet

@@ -3,6 +3,8 @@
 control_plane.py       the pods above etcd, in and out of service
 release_order.py       who goes to another minor before the rest
 static_pods.py         manifests in the kubelet's folder
+kubelet_check.py       whether the kubelet is healthy, has the wanted version and runs them
+local_kubelet.py       the queries for that
 deaf_kubelet.py        restarts a kubelet that can't follow them
 hung_calls.py          ends calls that keep a new etcd from starting
 readiness.py           asks the API server, and waits for none that starts
