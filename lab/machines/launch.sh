@@ -48,7 +48,7 @@ if [ "$SYSTEMD_NSPAWN_UNIFIED_HIERARCHY" = 0 ]; then
         mount -t cgroup -o "$options" cgroup "$FOLDER/cgroups/$name"
     done
     mount --rbind "$FOLDER/cgroups" /sys/fs/cgroup
-    binds+=(--bind=/sys/fs/cgroup)
+    binds+=("--bind=$FOLDER/cgroups:/sys/fs/cgroup")
 fi
 # Files in this folder replace those of the image on all machines, such as the kubelet of another release.
 overrides=$(dirname "$images")/overrides
@@ -71,6 +71,8 @@ legacy=()
 if [ "$SYSTEMD_NSPAWN_UNIFIED_HIERARCHY" = 0 ] && [ -e "$FOLDER/merged/usr/lib/systemd/systemd-executor" ]; then
     # Debian 13: systemd 256 and 257 boot on cgroup v1 only if they are forced to.
     legacy=(systemd.unified_cgroup_hierarchy=0 SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)
+    # Their journald exits in a cgroup outside its cgroup namespace. So nspawn mounts this hierarchy, in that namespace.
+    umount "$FOLDER/cgroups/systemd"
 fi
 export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
 exec systemd-nspawn --quiet --boot --register=no --keep-unit --directory="$FOLDER/merged" --machine="$NAME" \
