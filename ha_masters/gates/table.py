@@ -95,7 +95,7 @@ GATES: Mapping[str, Gate] = {
         since="places",
     ),
     "left": Gate(
-        title=lambda props: "Waiting for removed masters to leave etcd",
+        title=lambda _: "Verifying the etcd member list",
         deadline_seconds=900.0,
         passes=looks.left,
         holds=looks.left,

@@ -169,11 +169,13 @@ class _Machine:
                 return Bootstrap(self.me)
             if marker.claimed_by not in self.view.wanted:
                 return Bootstrap(self.me, takeover=True)
-            return Wait(
-                self.me,
-                f"{marker.claimed_by} claimed the creation of the cluster and etcd hasn't formed there yet: "
-                "repair it, or remove it from the replicas, and another replica will create the cluster",
-            )
+            waiting = f"waiting for {marker.claimed_by} to create the etcd cluster"
+            if marker.claimed_by in self.health.silent:
+                waiting += (
+                    f", but {marker.claimed_by} has stopped reporting: repair it, or remove it from the replicas, "
+                    "and another replica will create the cluster"
+                )
+            return Wait(self.me, waiting)
         if self.members is None:
             return Wait(
                 self.me, "the cluster exists, the data disk is blank and no etcd answers: it can only join"

@@ -163,7 +163,18 @@ def test_beside_the_leader(desired: Desired, members: str, options: dict[str, ob
         pytest.param("b", None, {"marker_problem": "403"}, "Wait 403", id="marker-unreadable"),
         pytest.param("b", None, {}, "Wait the cluster exists", id="blank-disk-only-joins"),
         pytest.param(
-            "b", None, {"marker": replace(FORMED, cluster_id="")}, "Wait a-b claimed", id="another-bootstraps"
+            "b",
+            None,
+            {"marker": replace(FORMED, cluster_id=""), "silent": {"a-b": 40.0}},
+            "Wait waiting for a-b to create the etcd cluster, but a-b has stopped reporting: repair it",
+            id="the-one-that-bootstraps-is-silent",
+        ),
+        pytest.param(
+            "b",
+            None,
+            {"marker": replace(FORMED, cluster_id="")},
+            "Wait waiting for a-b to create the etcd cluster",
+            id="another-bootstraps",
         ),
         pytest.param(
             "b",
