@@ -13,6 +13,8 @@ cluster_reader.py   reads the cluster's bucket into a ClusterStatus
 cluster_status.py   the cluster's state as plain values
 verdicts/           the decisions, pure
 wait.py             waits for an open verdict
+overdue.py          quotes the serial console of an overdue VM, and gives up on one that keeps failing
+console.py          finds our last message in a serial console
 measured.py         records how long that took, and what was expected
 
 docs/decisions/0009-gates-ask-for-the-truth.md says why each gate checks the cluster in every run.

@@ -16,6 +16,7 @@ from ha_masters.gates import measured
 from ha_masters.gates.cluster_reader import ClusterReader
 from ha_masters.gates.cluster_status import OPEN, Verdict
 from ha_masters.gates.looks import FORMER, Props
+from ha_masters.gates.overdue import OverdueVms
 from ha_masters.gates.table import GATES, Gate, Look
 from ha_masters.gates.wait import seen as verdict_of
 from ha_masters.gates.wait import until_open
@@ -90,7 +91,15 @@ def let_go(kind: str, props: Props, google: ProviderConfig) -> None:
 
 def _wait(kind: str, gate: Gate, look: Look, reader: ClusterReader, props: Props) -> None:
     deadline = float(os.environ.get(DEADLINE_VARIABLE) or gate.deadline_seconds)
-    until_open(gate.title(props), partial(look, reader, props), deadline_seconds=deadline, say=_say)
+    vms = OverdueVms(reader, time.monotonic)
+    until_open(
+        gate.title(props),
+        lambda: vms.explained(look(reader, props)),
+        deadline_seconds=deadline,
+        say=_say,
+        clock=time.monotonic,
+        pause=time.sleep,
+    )
 
 
 _READERS: dict[ProviderConfig, ClusterReader] = {}

@@ -6,8 +6,27 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from ha_masters.google.machine import Machine
+from ha_masters.google.machine import Machine, Place
 from ha_masters.node.contract.status import EtcdView, MemberView, ReplicaStatus
+
+
+@dataclass(frozen=True, slots=True)
+class Awaited:
+    """A VM whose boot a gate waits for.
+
+    - `overdue`: it is known to be late. Otherwise its time counts from when the gate begins to wait for it.
+    - `template`: for a worker, the instance template that its pool requests.
+    - `repaired`: the masters will replace it, and that is likely to help.
+    """
+
+    place: Place
+    overdue: bool = False
+    template: str = ""
+    repaired: bool = False
+
+    @property
+    def name(self) -> str:
+        return self.place.instance
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +40,7 @@ class Verdict:
     - `patience`: for how many seconds a gate waits while it is `stuck`; None for the default.
     - `optional`: the update doesn't need what the gate waits for. Instead of failing, the gate opens with a warning.
     - `warning`: a problem that doesn't keep the gate closed.
+    - `awaited`: VMs whose serial consoles may show why the gate stays closed.
     """
 
     open: bool
@@ -31,6 +51,7 @@ class Verdict:
     patience: float | None = None
     optional: bool = False
     warning: str = ""
+    awaited: tuple[Awaited, ...] = ()
 
 
 OPEN = Verdict(True)

@@ -119,10 +119,12 @@ def _one_at_a_time(
 
 def ready(reader: ClusterReader, props: Props) -> Verdict:
     replica = props["replica"]
-    seen = _with_machines(reader, props, {replica: _place(props)})
+    places = {replica: _place(props)}
+    seen = _with_machines(reader, props, places)
     lost = _QUORUM_AT_FIRST.lost(props["bucket"], seen)
     asked = replica, props["instanceId"], props["configHash"]
-    return verdicts.ready(seen, *asked, quorum_was_lost=lost, later_minor=_is_later_minor(props))
+    verdict = verdicts.ready(seen, *asked, quorum_was_lost=lost, later_minor=_is_later_minor(props))
+    return verdict if verdict.open else replace(verdict, awaited=verdicts.booting(seen, places))
 
 
 def _is_later_minor(props: Props) -> bool:
@@ -139,7 +141,7 @@ def joined(reader: ClusterReader, props: Props) -> Verdict:
     seen = _with_members(reader, props)
     verdict = verdicts.joined(seen, props["members"], props["instances"])
     if not verdict.open:
-        return verdict
+        return replace(verdict, awaited=verdicts.booting(seen, _places(props)))
     try:
         return verdicts.restored(seen, props["members"], *reader.restore(props["bucket"]))
     except FormatError as error:
@@ -244,12 +246,15 @@ def _with_members(reader: ClusterReader, props: Props) -> ClusterStatus:
     """Returns the cluster's state with the machines of all wanted members. A status may be half a minute old, and its
     machine may have been stopped since.
     """
-    places = {name: Place(props["project"], **place) for name, place in props["places"].items()}
-    return _with_machines(reader, props, places)
+    return _with_machines(reader, props, _places(props))
 
 
 def _with_machines(reader: ClusterReader, props: Props, places: Mapping[str, Place]) -> ClusterStatus:
     return replace(reader.cluster(props["bucket"]), machines=reader.compute.machines_at(places))
+
+
+def _places(props: Props) -> dict[str, Place]:
+    return {name: Place(props["project"], **place) for name, place in props["places"].items()}
 
 
 def _place(props: Props) -> Place:

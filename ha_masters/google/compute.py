@@ -56,6 +56,12 @@ class Compute:
                 raise outcome
         return found
 
+    def template_name(self, place: Place) -> str:
+        """Returns the name of the instance template from which a managed group created the VM; empty if there is none."""
+        doc = self.document(f"projects/{place.project}/zones/{place.zone}/instances/{place.instance}") or {}
+        items = (doc.get("metadata") or {}).get("items") or ()
+        return next((last_name(each["value"]) for each in items if each["key"] == "instance-template"), "")
+
     def serial_console(self, project: str, zone: str, instance: str) -> str:
         """Returns what a running VM has printed, at most its last megabyte."""
         url = self._google.url("compute", f"projects/{project}/zones/{zone}/instances/{instance}/serialPort")

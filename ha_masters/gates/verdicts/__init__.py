@@ -8,7 +8,7 @@ from ha_masters.gates.cluster_status import OPEN, Claim, ClusterStatus, Verdict
 from ha_masters.gates.verdicts.membership import gone_for_good, joined, left, restored
 from ha_masters.gates.verdicts.pools import pool_guard, pools_settled
 from ha_masters.gates.verdicts.services import services_leave
-from ha_masters.gates.verdicts.serving import api, ready
+from ha_masters.gates.verdicts.serving import api, booting, ready
 from ha_masters.gates.verdicts.taking_down import (
     claimed_by_another,
     data_guard,
@@ -24,6 +24,7 @@ __all__ = [
     "ClusterStatus",
     "Verdict",
     "api",
+    "booting",
     "claimed_by_another",
     "data_guard",
     "disk_turn",

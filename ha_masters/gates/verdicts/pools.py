@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ha_masters.gates.cluster_status import OPEN, ClusterStatus, Verdict
+from ha_masters.gates.cluster_status import OPEN, Awaited, ClusterStatus, Verdict
+from ha_masters.google.machine import Place
 from ha_masters.node.contract.pool_status import PoolsView, ZoneView
 from ha_masters.node.contract.pools import Pools, PoolZone
 from ha_masters.node.contract.status_probes import overdue
@@ -38,7 +39,7 @@ def pools_settled(seen: ClusterStatus, asked: Pools, passed: Pools | None = None
         elif not zone.settled:
             (needed if key in changed or _reverting(zone) else others).append((_progress(zone), zone))
     if needed:
-        return _waiting(needed)
+        return replace(_waiting(needed), awaited=_awaited(asked, [zone for _, zone in needed if zone]))
     if not others:
         return OPEN
     problems = "; ".join(reason for reason, _ in others)
@@ -104,6 +105,23 @@ def _waiting(unsettled: Sequence[tuple[str, ZoneView | None]]) -> Verdict:
         if len(zones) == len(unsettled)
         else None,
         patience=BRIEFLY_SECONDS if stopped else None,
+    )
+
+
+def _awaited(asked: Pools, zones: Sequence[ZoneView]) -> tuple[Awaited, ...]:
+    """Returns the newest overdue machine of each zone, which is the most likely to have the requested template. A repair is
+    only worth waiting for if the node had joined: otherwise its successor boots in the same way.
+    """
+    templates = {pool.name: pool.template for pool in asked.pools}
+    return tuple(
+        Awaited(
+            Place(asked.project, zone.zone, node.name),
+            overdue=True,
+            template=templates[zone.pool],
+            repaired=node.joined and (zone.most is not None or not zone.no_repair),
+        )
+        for zone in zones
+        for node in overdue(zone)[-1:]
     )
 
 

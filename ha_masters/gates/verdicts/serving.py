@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from ha_masters.gates.cluster_status import OPEN, ClusterStatus, Verdict
+from ha_masters.gates.cluster_status import OPEN, Awaited, ClusterStatus, Verdict
 from ha_masters.gates.verdicts.wording import are, because
+from ha_masters.google.machine import Place
 from ha_masters.wording import listed
+
+_BOOTSTRAP = "bootstrap: "
+"""How the reason begins while a master's setup fails. That is normal for a while: a new IAM grant takes minutes."""
 
 
 def ready(
@@ -77,11 +81,23 @@ def serves(seen: ClusterStatus, replica: str, instance_id: str, config_hash: str
         return Verdict(False, f"{replica} has not reported since its machine was started")
     if status.kubelet:
         return Verdict(False, f"{replica} is not ready: {status.kubelet}", stuck=True)
+    if status.reason.startswith(_BOOTSTRAP):
+        return Verdict(False, f"{replica} is retrying its setup: {status.reason.removeprefix(_BOOTSTRAP)}")
     if status.phase != "serving":
         return Verdict(False, f"{replica} is {status.phase}{because(status)}")
     if config_hash and status.config_hash != config_hash:
         return Verdict(False, f"{replica} still runs its previous configuration{because(status)}")
     return OPEN
+
+
+def booting(seen: ClusterStatus, places: Mapping[str, Place]) -> tuple[Awaited, ...]:
+    """Returns the running VMs whose agents don't report."""
+    return tuple(
+        Awaited(place)
+        for replica, place in places.items()
+        if not seen.is_off(replica)
+        and (replica not in seen.fresh or seen.fresh[replica].reason.startswith(_BOOTSTRAP))
+    )
 
 
 def _wrote_before_its_start(seen: ClusterStatus, replica: str) -> bool:
