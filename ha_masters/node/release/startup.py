@@ -22,11 +22,11 @@ fetch() {
     # The token goes through standard input: arguments can be read by anyone on the machine.
     printf 'header = "Authorization: Bearer %s"\n' "$token" | curl -sSf --max-time 120 --config - -o "$target.new" \
         "$storage/storage/v1/b/$(attribute bucket)/o/agent%2F$sha256.pyz?alt=media" || return 1
-    has "$target.new" || { echo "ha-masters: what was fetched is not what was asked for" >&2; return 1; }
+    has "$target.new" || { echo "what was fetched is not what was asked for" >&2; return 1; }
     mv "$target.new" "$target"
 }
-until fetch; do
-    echo "ha-masters: the agent can't be fetched yet; trying again in 5 s" >&2
+until why=$(fetch 2>&1); do
+    echo "ha-masters: the agent can't be fetched yet (${why//$'\n'/ }); trying again in 5 s" >&2
     sleep 5
 done
 exec python3 "$target" bootstrap
