@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
-import pulumi
 import requests
 
+from ha_masters.checks.preflight.checklist import Check, Subject, enforce
 from ha_masters.checks.preflight.line import Line
 from ha_masters.config import StackConfig
 from ha_masters.config.resource_names import Names
@@ -29,24 +29,23 @@ _HALVES = {"roles/cloudkms.cryptoKeyEncrypter", "roles/cloudkms.cryptoKeyDecrypt
 
 
 def admit_key(standing: Standing, config: StackConfig) -> None:
-    """Raises RunError if the key is unusable. An update of an existing cluster also stops if the key's state is unknown,
-    because the program can't see whether `--replace` was given.
+    """Raises RunError if the key is unusable."""
+    enforce([USABLE_KEY], Subject(standing, config, running_google))
+
+
+def _find(subject: Subject) -> Iterator[Line]:
+    """An update of an existing cluster also stops if the key's state is unknown, because the program can't see whether
+    `--replace` was given.
     """
-    if not config.storage.kms_key or "storage.kmsKey" in config.deferred:
+    if not subject.config.storage.kms_key or "storage.kmsKey" in subject.config.deferred:
         return
-    lines = key_lines(standing, config, running_google())
-    strict = standing.lives and not pulumi.runtime.is_dry_run()
-    stops = [
-        line
-        for line in lines
-        if line.verdict == "stop" or (strict and (line.verdict, line.check) == ("unknown", STATE))
-    ]
-    if stops:
-        told = ["Cannot use ha-masters:storage.kmsKey:", *(f"  - {line.text}" for line in stops)]
-        raise pulumi.RunError("\n".join([*told, "Nothing was changed."]))
-    for line in lines:
-        if line.verdict != "ok":
-            pulumi.log.warn(line.text)
+    strict = subject.standing.lives and not subject.preview
+    for line in key_lines(subject.standing, subject.config, subject.connect()):
+        stops = strict and (line.verdict, line.check) == ("unknown", STATE)
+        yield Line("stop", STATE, line.text) if stops else line
+
+
+USABLE_KEY = Check(STATE, _find, "Cannot use ha-masters:storage.kmsKey:")
 
 
 def key_lines(standing: Standing, config: StackConfig, google: Google) -> list[Line]:

@@ -16,7 +16,7 @@ from ha_masters.checks.preflight.checklist import Check, Subject, enforce
 from ha_masters.checks.preflight.facts import Image, Made, Rule, Unasked
 from ha_masters.checks.preflight.hardware import gpu_types, offered
 from ha_masters.checks.preflight.judge import judge
-from ha_masters.checks.preflight.kms_key import STATE, key_lines
+from ha_masters.checks.preflight.kms_key import USABLE_KEY
 from ha_masters.checks.preflight.line import Line
 from ha_masters.checks.preflight.look import (
     DEADLINE_SECONDS,
@@ -74,18 +74,6 @@ def _name(subject: Subject) -> Iterator[Line]:
         pulumi.log.debug(f"Could not check whether the cluster name is in use: {why(conflict)}")
     elif conflict:
         yield Line("stop", "bucket", conflict)
-
-
-def _key(subject: Subject) -> Iterator[Line]:
-    """An update of an existing cluster also stops if the key's state is unknown, because the program can't see whether
-    `--replace` was given.
-    """
-    if not subject.config.storage.kms_key or "storage.kmsKey" in subject.config.deferred:
-        return
-    strict = subject.standing.lives and not subject.preview
-    for line in key_lines(subject.standing, subject.config, subject.connect()):
-        stops = strict and (line.verdict, line.check) == ("unknown", STATE)
-        yield Line("stop", STATE, line.text) if stops else line
 
 
 def _snapshots(subject: Subject) -> list[Line]:
@@ -205,7 +193,7 @@ def _grants(subject: Subject) -> list[Line]:
 
 PROJECT_CHECKS: Final = (
     Check("bucket", _name),
-    Check("kms key", _key, "Cannot use ha-masters:storage.kmsKey:"),
+    USABLE_KEY,
     Check("snapshots", _snapshots, advisory=True),
     Check("api address", _address),
     Check("subnetwork", _ranges, "The subnetwork doesn't match the config:"),
