@@ -11,6 +11,7 @@ from __future__ import annotations
 import gzip
 import hashlib
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -20,14 +21,17 @@ import pytest
 import requests
 import yaml
 
+from ha_masters.config.pools import GATE_DEADLINE_SECONDS
 from ha_masters.lab.machines.bare import authority, image, publish
 from ha_masters.lab.machines.bare import site as internet
 from ha_masters.lab.network.links import INTERNET
 from ha_masters.lab.toolchain.kubernetes.recipe import ETCD
+from tests.components.gates.test_calm_messages import alarming
 from tests.e2e.history import history
 from tests.e2e.lab import on_machines
 from tests.e2e.power_on import published, served
 from tests.e2e.site import ONE, OUTSIDE, THREE, Site, site, vm
+from tests.figures import tell
 from tests.stack.harness import REGION, ROOT, Outcome
 from tests.stack.invariants import BUCKET
 from tests.waiting import until
@@ -102,8 +106,12 @@ for line in artifacts.lines(config, None, print):
 
 def test_a_bare_machine_becomes_a_master(life: Site) -> None:
     with served(life) as times:
-        life.tell(f"one bare master: up in {life.up(ONE):.0f} s")
+        first = life.stack.up(ONE)
+    life.tell(f"one bare master: up in {first.seconds:.0f} s")
+    life.keep_kubeconfig()
     life.ready(ONE)
+    [node] = life.get("nodes")["items"]
+    assert node["status"]["nodeInfo"]["osImage"] == "Debian GNU/Linux 13 (trixie)"
     life.tell(f"from its power-on until it served: {times[vm(REPLICA)]:.0f} s")
     assert (
         life.inside(vm(REPLICA), "sh", "-c", "ls /usr/bin/containerd /usr/sbin/conntrack 2>&1 || true").count(
@@ -112,6 +120,7 @@ def test_a_bare_machine_becomes_a_master(life: Site) -> None:
         == 2
     ), "apt was asked for nothing"
     assert life.members() == {"m1-b": "voter"}
+    assert not alarming(first.output)
 
 
 def test_google_s_guest_agent_of_today_leaves_the_pods_range_alone(life: Site) -> None:
@@ -137,7 +146,7 @@ def test_a_machine_that_cannot_fetch_says_why_and_goes_on_when_it_can(life: Site
     failed = life.stack.up(ONE, "--replace", "**::m1-b-turn", check=False)
     life.stack.gate_deadline_seconds = patience
     assert failed.code != 0
-    assert "m1-b is failed: bootstrap: GET https://github.com/containerd" in failed.output, failed.output
+    assert "m1-b is retrying its setup: GET https://github.com/containerd" in failed.output, failed.output
 
     internet_is(life, faults={"containerd-": "wrong"})
     internet_is(life, there=True)
@@ -209,9 +218,25 @@ def says(life: Site, *words: str) -> None:
 
 
 def test_bare_workers_join(life: Site) -> None:
-    """Last, for the section `artifacts` names what only clusters with workers run."""
+    """Late, for the section `artifacts` names what only clusters with workers run."""
     life.stack.config["artifacts"] = published(life, pools=True)
     seconds = life.up(THREE, pools=[{"name": "web", "zones": [f"{REGION}-b"], "size": 1}])
     life.tell(f"a bare worker beside them: up in {seconds:.0f} s")
     life.nodes_number(4, JOIN_SECONDS)
     life.names_and_services()
+
+
+def test_a_worker_that_cannot_join_fails_the_update_with_its_cause(life: Site) -> None:
+    life.stack.gate_deadline_seconds = GATE_DEADLINE_SECONDS
+    pools = [{"name": "web", "zones": [f"{REGION}-b"], "size": 2}]
+    internet_is(life, faults={"kubelet": "missing"})
+    failed = life.stack.up(THREE, pools=pools, check=False)
+    assert failed.code != 0
+    assert re.search(
+        r"timed out .* serial console of dev-web-b-\w+ shows .*kubelet answered 404", failed.output
+    )
+    tell("a worker that can't join fails the update", failed.seconds, 600)
+
+    internet_is(life, faults={})
+    life.up(THREE, pools=pools)
+    life.nodes_number(5, JOIN_SECONDS)

@@ -1,8 +1,8 @@
-"""Debian 12 as Google's image has it, without what only a computer of its own has: kernel, loader, SSH, a network to set up.
+"""Debian 13 as Google's image has it, without what only a computer of its own has: kernel, loader, SSH, a network to set up.
 
 What Google's image holds follows from how it is made: GoogleCloudPlatform/compute-image-tools,
 daisy_workflows/image_build/debian (build_fai.py names the classes, fai_config has Google's own packages), and
-salsa.debian.org/cloud-team/debian-cloud-images, config_space/bookworm/package_config. It begins with debootstrap's smallest
+salsa.debian.org/cloud-team/debian-cloud-images, config_space/trixie/package_config. It begins with debootstrap's smallest
 variant, as this does, so what no package of the list needs isn't there: no `conntrack`, and perhaps no `sysctl`.
 
 Google's guest agent of today can't be had of Debian, whose own is of 2021: that runs start-up scripts here, and
@@ -22,7 +22,8 @@ from typing import Final
 from ha_masters.lab.machines.bare import authority, guest_agent
 from ha_masters.lab.machines.guest_settings import SYSTEMD_CGROUP
 from ha_masters.lab.machines.host import HostError, missing
-from ha_masters.lab.machines.image import Image, recipe, root
+from ha_masters.lab.machines.image import Image, root
+from ha_masters.lab.machines.trixie import SUITE
 from ha_masters.lab.network.links import METADATA_SERVER
 from ha_masters.lab.toolchain import place
 from ha_masters.lab.toolchain.lock import held
@@ -41,7 +42,9 @@ PACKAGES: Final = (
     "kmod",
     "less",
     "libnss-myhostname",
+    "libnss-resolve",
     "libpam-systemd",
+    "linux-sysctl-defaults",
     "netbase",
     "polkitd",
     "sudo",
@@ -49,6 +52,8 @@ PACKAGES: Final = (
     "udev",
     "unattended-upgrades",
     "zstd",
+    # Not required in Debian 13. It is left over from cloud-initramfs-growroot, which GCE_SPECIFIC removes.
+    "e2fsprogs",
     # EXTRAS, as far as a machine's first boot may lean on it.
     "ca-certificates",
     "curl",
@@ -99,9 +104,7 @@ def ensure(progress: Progress = print) -> Image:
 
 
 def _key() -> str:
-    parts = (
-        repr((recipe.SUITE, PACKAGES, _FILES)) + Path(root.__file__).read_text() + _GUEST_AGENT.read_text()
-    )
+    parts = repr((SUITE, PACKAGES, _FILES)) + Path(root.__file__).read_text() + _GUEST_AGENT.read_text()
     return hashlib.sha256(parts.encode()).hexdigest()[:16]
 
 
@@ -114,7 +117,7 @@ def _build(folder: Path, progress: Progress) -> None:
     building.mkdir(parents=True)
     made = Image(building)
     progress("building the bare machines' image, about a minute: Debian's packages")
-    root.make(made.root, PACKAGES, _FILES)
+    root.make(made.root, PACKAGES, _FILES, suite=SUITE)
     (made.root / "etc/resolv.conf").unlink(missing_ok=True)
     (made.root / "etc/resolv.conf").symlink_to("../run/systemd/resolve/stub-resolv.conf")
     for name in _GUEST_AGENTS_NAMES:
