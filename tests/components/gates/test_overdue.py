@@ -19,7 +19,6 @@ from tests.components.gates.test_pool_verdicts import seen
 from tests.components.gates.test_unchanged_pools import BATCH, BOOTING, WEB, pools
 from tests.components.gates.test_verdicts import RUNNING, THREE, cluster
 from tests.components.gates.test_wait import Time
-from tests.figures import tell
 
 VM = "dev-batch-b-x1y2"
 NEVER, AIM = float("inf"), 600
@@ -108,7 +107,6 @@ def test_a_worker_that_cannot_join_fails_the_update_with_its_cause(update, cause
     assert quoted in error
     assert update.time.now <= AIM
     assert update.reader.compute.serial_console.call_count <= update.time.now / READ_EVERY_SECONDS
-    tell(f"\n{cause}, simulated", update.time.now, AIM)
 
 
 @pytest.mark.parametrize(
