@@ -221,6 +221,10 @@ BENCHMARKS: dict[str, tuple[str, Callable[[], None]]] = {
     "masters": ("Live masters", bench.main),
     "rollout": ("Planning a rollout of many nodes", partial(_module, "tests.node.agent.workers.bench")),
     "input": ("Reading large settings and manifests", partial(_module, "tests.components.config.bench")),
+    "failures": (
+        "Until a worker that can't join fails the update, on a simulated clock",
+        partial(_module, "tests.components.gates.bench"),
+    ),
     "downtime": (
         "API downtime in changes and failures",
         partial(
