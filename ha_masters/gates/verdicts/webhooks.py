@@ -73,7 +73,7 @@ def explained(verdict: Verdict, seen: ClusterStatus) -> Verdict:
         return verdict
     reason = ". ".join([*lockouts(down), f"`ha-masters kubeconfig` prints a kubeconfig; see {GUIDE}"])
     if blocks_nodes(down) or caused_by(verdict.reason, down):
-        return replace(verdict, reason=reason, stuck=True)
+        return replace(verdict, reason=reason, stuck=True, awaited=())
     if any(NODES in each.covers for each in down):
         return replace(verdict, reason=f"{verdict.reason}. {reason}")
     return verdict

@@ -71,7 +71,8 @@ def zipapp() -> bytes:
 
 def worker_zipapp() -> bytes:
     """Follows the import statements of the workers' commands, also those inside functions."""
-    sources, needed, unread = _sources(), {}, [_WORKER_MAIN]
+    sources, unread = _sources(), [_WORKER_MAIN]
+    needed: dict[str, bytes] = {}
     while unread:
         for name in (_imported_files(unread.pop()) & sources.keys()) - needed.keys():
             # A package's docstring lists its modules, including the masters'.

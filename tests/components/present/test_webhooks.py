@@ -103,7 +103,7 @@ def test_preview_warns_of_a_webhook_that_covers_nodes(webhook, warned):
 )
 def test_gate_names_the_configuration_and_the_commands_once(view, webhook, stuck):
     verdict = gate(view, webhook)
-    assert (verdict.open, verdict.stuck) == (False, stuck)
+    assert (verdict.open, verdict.stuck, not verdict.awaited) == (False, stuck, stuck)
     for words in ("ValidatingWebhookConfiguration engine", COMMAND, "ha-masters kubeconfig"):
         assert verdict.reason.count(words) == 1
 
