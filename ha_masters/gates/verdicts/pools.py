@@ -109,8 +109,8 @@ def _waiting(unsettled: Sequence[tuple[str, ZoneView | None]]) -> Verdict:
 
 
 def _awaited(asked: Pools, zones: Sequence[ZoneView]) -> tuple[Awaited, ...]:
-    """Returns the newest overdue machine of each zone, which is the most likely to have the requested template. A repair is
-    only worth waiting for if the node had joined: otherwise its successor boots in the same way.
+    """Returns the newest overdue machine of each zone that needs more nodes. It is the most likely to have the requested
+    template. A repair is only worth waiting for if the node had joined: otherwise its successor boots in the same way.
     """
     templates = {pool.name: pool.template for pool in asked.pools}
     return tuple(
@@ -121,6 +121,7 @@ def _awaited(asked: Pools, zones: Sequence[ZoneView]) -> tuple[Awaited, ...]:
             repaired=node.joined and (zone.most is not None or not zone.no_repair),
         )
         for zone in zones
+        if zone.ready < zone.wanted or (zone.old and zone.most)
         for node in overdue(zone)[-1:]
     )
 

@@ -9,14 +9,16 @@ import pytest
 from ha_masters.gates import checks
 from ha_masters.gates.cluster_status import ClusterStatus
 from ha_masters.gates.overdue import READ_EVERY_SECONDS
+from ha_masters.gates.verdicts import pools_settled
 from ha_masters.gates.wait import GateClosedError
 from ha_masters.node.contract.pool_status import PoolsView, UnreadyNode
+from ha_masters.node.contract.pools import Pool, Pools, PoolZone
 from ha_masters.node.host.backoff import pause
 from ha_masters.node.host.fetch import FETCH_SECONDS
 from tests.components.gates.test_console import console
 from tests.components.gates.test_looks import PROPS
-from tests.components.gates.test_pool_verdicts import seen
-from tests.components.gates.test_unchanged_pools import BATCH, BOOTING, WEB, pools
+from tests.components.gates.test_pool_verdicts import B, seen
+from tests.components.gates.test_unchanged_pools import BATCH, BOOTING, DEAD, WEB, pools
 from tests.components.gates.test_verdicts import RUNNING, THREE, cluster
 from tests.components.gates.test_wait import Time
 
@@ -139,6 +141,19 @@ def test_a_slow_worker_does_not_fail_the_update(update, lines, ready_at, more):
 def test_a_failing_worker_of_the_former_template_does_not_fail_the_update_that_replaces_it(update):
     update.reader.compute.template_name.return_value = "broken"
     assert update.worker([(0, REJECTED)], 2000, age=500, old=1) == ""
+
+
+def test_a_failing_worker_does_not_fail_the_update_that_removes_it(update):
+    assert update.worker([(0, REJECTED)], 2000, age=500, machines=2, ready=1) == ""
+
+
+@pytest.mark.parametrize(("ready", "old", "fails"), [(1, 0, False), (0, 0, True), (1, 1, True)])
+def test_an_autoscaled_pool_fails_only_below_its_minimum_or_in_a_rollout(ready, old, fails):
+    scaled = Pool("batch", (PoolZone(B, "dev-batch-b", 1, 5),), "t", 1, 0, 600)
+    zone = replace(DEAD, most=5, machines=3, ready=ready, old=old)
+    asked = replace(Pools.parse(pools()), pools=(scaled,))
+    verdict = pools_settled(seen(PoolsView("9", (zone, WEB))), asked)
+    assert [vm.name for vm in verdict.awaited] == [VM] * fails
 
 
 def test_a_failing_worker_of_an_unchanged_pool_is_a_warning(update, capsys):
