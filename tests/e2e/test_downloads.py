@@ -36,7 +36,7 @@ def built(toolchain):
     """Returns the files of the mirror."""
     folders = (
         toolchain.bin,
-        *(toolchain.home / "plugins").iterdir(),
+        *toolchain.home.glob("plugins/*/"),
         kubernetes.ensure("etcd"),
         kubernetes.ensure("kubernetes", only=published.PROGRAMS),
     )
@@ -53,15 +53,16 @@ def built(toolchain):
     return mirror.published(read)
 
 
-def path_without(names, folder):
-    """Returns a folder with links to all other commands on PATH."""
-    folder.mkdir()
-    for each in map(Path, os.get_exec_path()):
-        for command in each.glob("*") if not each.is_relative_to(ROOT) else ():
-            if command.name not in names:
-                with suppress(FileExistsError):
-                    (folder / command.name).symlink_to(command)
-    return folder
+def path_without(*commands):
+    path = os.pathsep.join(
+        folder
+        for folder in os.get_exec_path()
+        if not Path(folder).is_relative_to(ROOT)
+        and not any((Path(folder) / name).exists() for name in commands)
+    )
+    if not shutil.which("make", path=path):
+        pytest.skip(f"{' or '.join(commands)} can't be taken off PATH without make")
+    return path
 
 
 def ended_cpu():
@@ -91,7 +92,7 @@ def test_a_fresh_clone_without_go_gets_three_ready_masters(toolchain, tmp_path):
         environment = {
             name: value for name, value in os.environ.items() if not name.startswith(forgotten)
         } | {
-            "PATH": str(path_without({"go", "pulumi"}, tmp_path / "path")),
+            "PATH": path_without("go", "pulumi"),
             "XDG_CACHE_HOME": str(tmp_path / "cache"),
             "XDG_STATE_HOME": str(tmp_path / "state"),
             "HA_MASTERS_TOOLCHAIN_MIRROR": server.url,
