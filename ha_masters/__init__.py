@@ -15,11 +15,14 @@ compat/      what programs and states of earlier releases need
 policies/    the policy pack; the source is the repository's top-level `policies/`
 lab/         the simulator of Google Cloud; the source is the repository's top-level `lab/`
 extras.py    optional dependencies
+interrupts.py  a quiet end when Pulumi interrupts the program
 speed.py     faster runs of the stack program
 waiting.py   dependencies that order an update, but aren't recorded in the state
 wording.py   counts, durations and lists in words
 """
 
+from ha_masters import interrupts
 from ha_masters.compat import aliases
 
 aliases.install()
+interrupts.quiet_program()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pulumi_policy import EnforcementLevel, PolicyPack, ResourceValidationPolicy, StackValidationPolicy
 
+from ha_masters.interrupts import exit_on_interrupt
 from ha_masters.policies import exposure, instances, last_state, protection, replicas, transitions, workers
 
 Rule = ResourceValidationPolicy | StackValidationPolicy
@@ -35,4 +36,5 @@ RULES: list[Rule] = [
 
 def serve(*more: Rule) -> None:
     """Runs the pack, with `more` rules of your own. Call it in a policy pack's `__main__.py`."""
+    exit_on_interrupt(0)
     PolicyPack("ha-masters", [*RULES, *more], EnforcementLevel.MANDATORY)

@@ -26,6 +26,7 @@ def test_two_masters_are_refused_before_anything_is_created(empty: ActingStack) 
     refused = empty.up(["m1/b", "m2/c"], "--skip-preview", *PACK, check=False)
     assert refused.code != 0, refused.output
     assert spoke(refused.output) == {("mandatory", "two-replicas")}
+    assert "Traceback" not in refused.output
     assert empty.changed(before) == []
 
 

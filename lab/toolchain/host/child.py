@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -26,7 +27,14 @@ class Piece:
 _TIED = "import ctypes, os, sys; ctypes.CDLL(None).prctl(1, 15); os.execvp(sys.argv[1], sys.argv[1:])"
 """PR_SET_PDEATHSIG with SIGTERM, then the command itself in the same process."""
 
-_running: set[subprocess.Popen[bytes]] = set()
+GRACE_SECONDS = 5.0
+"""Pulumi's host sends SIGINT, and kills a process that still runs after this time (github.com/pulumi/pulumi/pull/22397).
+This one does the same, so that the lab shows whatever a program prints then.
+"""
+
+_running: dict[subprocess.Popen[bytes], float | None] = {}
+"""Each process, and when it was interrupted."""
+_changing = threading.Lock()
 
 
 def _tied(command: Sequence[str]) -> list[str]:
@@ -85,22 +93,39 @@ def stream(
 
 
 def stop_all() -> None:
-    """End what is still running, as the engine ends the host."""
+    """Interrupt what is still running."""
     for process in list(_running):
-        process.terminate()
+        _interrupt(process)
+
+
+def wait_for_all() -> None:
+    """Return when nothing runs any more, or after the grace period."""
+    deadline = time.monotonic() + GRACE_SECONDS
+    while _running and time.monotonic() < deadline:
+        time.sleep(0.01)
+
+
+def _interrupt(process: subprocess.Popen[bytes]) -> None:
+    with _changing:
+        if _running.get(process, 0.0) is None:
+            _running[process] = time.monotonic()
+            process.send_signal(signal.SIGINT)
 
 
 def _wait(process: subprocess.Popen[bytes], alive: Callable[[], bool]) -> int:
-    _running.add(process)
+    _running[process] = None
     try:
         while True:
             try:
                 return process.wait(timeout=0.5)
             except subprocess.TimeoutExpired:
                 if not alive():
-                    process.send_signal(signal.SIGTERM)
+                    _interrupt(process)
+                if (since := _running[process]) is not None and time.monotonic() - since > GRACE_SECONDS:
+                    process.kill()
     finally:
-        _running.discard(process)
+        with _changing:
+            del _running[process]
 
 
 def _read(source: IO[bytes] | None, give: Callable[[bytes], None]) -> None:

@@ -182,5 +182,6 @@ def serve(engine: str) -> None:
     print(port, flush=True)
     done.wait()
     child.stop_all()
+    child.wait_for_all()
     # Waiting for what is open would only delay the end: the engine has stopped asking.
     os._exit(0)

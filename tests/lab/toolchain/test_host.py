@@ -11,6 +11,7 @@ from pathlib import Path
 import pip
 import pytest
 
+from ha_masters.lab.toolchain.host import child
 from ha_masters.lab.toolchain.host.child import Piece, run, stream
 from ha_masters.lab.toolchain.host.installed import ListingError, chosen, listed
 from ha_masters.lab.toolchain.host.interpreter import (
@@ -163,6 +164,23 @@ def test_the_exit_code_is_the_programs() -> None:
 
 def test_a_program_that_nobody_waits_for_is_ended() -> None:
     assert run([sys.executable, "-c", "import time; time.sleep(60)"], "", os.environ, lambda: False) < 0
+
+
+def test_a_program_is_interrupted_as_by_pulumis_host_and_then_killed(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(child, "GRACE_SECONDS", 0.6)
+    program = """
+import signal, time
+signal.signal(signal.SIGINT, lambda *_: print("interrupted", flush=True))
+print("ready", flush=True)
+time.sleep(60)
+"""
+    pieces = stream([sys.executable, "-c", program], "", os.environ, lambda: True)
+    said = next(pieces).stdout
+    child.stop_all()
+    child.stop_all()
+    *rest, end = pieces
+    said += b"".join(piece.stdout for piece in rest)
+    assert (said, end) == (b"ready\ninterrupted\n", Piece(exit_code=-9))
 
 
 def test_output_comes_before_the_exit_code() -> None:
