@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 import pulumi
 from pulumi.dynamic import (
+    CheckResult,
     ConfigureRequest,
     CreateResult,
     DiffResult,
@@ -44,6 +45,12 @@ class GateProvider(ResourceProvider):
 
         self.google = ProviderConfig.read(lambda key: req.config.get(f"gcp:{key}"))
 
+    def check(self, _olds: dict[str, Any], news: dict[str, Any]) -> CheckResult:
+        from ha_masters.gates import unannounced
+
+        unannounced.UPDATING.set()
+        return CheckResult(news, [])
+
     def create(self, props: dict[str, Any]) -> CreateResult:
         self._pass(props)
         return CreateResult(id_=f"{self.kind}:{props['bucket']}", outs=_visible(props))
@@ -67,8 +74,10 @@ class GateProvider(ResourceProvider):
         return DiffResult(changes=changes, replaces=[], delete_before_replace=guards)
 
     def delete(self, _id: str, props: dict[str, Any]) -> None:
-        from ha_masters.gates import checks
+        from ha_masters.gates import checks, unannounced
 
+        if self.kind in GUARDS:
+            unannounced.refuse_destroy(props["bucket"], self.google)
         checks.let_go(self.kind, _visible(props), self.google)
 
     def _pass(self, props: dict[str, Any], former: dict[str, Any] | None = None) -> None:

@@ -17,5 +17,5 @@ def services_leave(balancers: Sequence[Balancer]) -> Verdict:
         False,
         f"load balancers of Services ({listed(names(balancers))}) still exist and would be orphaned. Delete "
         "these Services, or make them ClusterIP, and wait until the load balancers are deleted. If the API "
-        "is down, see docs/guides/load-balancers.md",
+        "is down, see docs/guides/load-balancers.md. Afterwards, `ha-masters destroy` can delete the cluster",
     )

@@ -7,6 +7,7 @@ deletion. The leader's view counts, if there is one: etcd may run although the a
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ha_masters.gates.cluster_status import OPEN, ClusterStatus, Verdict
 from ha_masters.gates.verdicts.wording import RESTORE, are
@@ -39,7 +40,7 @@ def turn(seen: ClusterStatus, replica: str, machine: Machine | None) -> Verdict:
 
 def machine_guard(seen: ClusterStatus, replica: str, machine: Machine | None) -> Verdict:
     """Opens when the VM may be deleted while its disk is kept."""
-    return OPEN if seen.ended else turn(seen, replica, machine)
+    return OPEN if seen.ended else _or_destroy(turn(seen, replica, machine))
 
 
 def disk_turn(seen: ClusterStatus, replica: str) -> Verdict:
@@ -66,7 +67,22 @@ def disk_turn(seen: ClusterStatus, replica: str) -> Verdict:
 
 def data_guard(seen: ClusterStatus, replica: str) -> Verdict:
     """Opens when the replica's disk and address may be deleted."""
-    return OPEN if seen.ended else disk_turn(seen, replica)
+    return OPEN if seen.ended else _or_destroy(disk_turn(seen, replica))
+
+
+def outside_an_update(seen: ClusterStatus) -> Verdict:
+    """Decides whether a guard may be deleted by another operation than an update, that is, by `pulumi destroy`.
+
+    `ClusterEnd` announces a destroy to the guards, but an unfinished first update hasn't created it. The guards would then
+    let VMs go and keep the last disks, so the first guard refuses.
+    """
+    if seen.ended or seen.retained_generation or (seen.nothing_reported and not seen.formed):
+        return OPEN
+    return Verdict(
+        False,
+        "Cannot delete a master, because the cluster's first update or a destroy has not finished. To delete the "
+        "cluster, run `ha-masters destroy`. To keep it, run `pulumi up` without --target",
+    )
 
 
 def claimed_by_another(seen: ClusterStatus, replica: str) -> Verdict:
@@ -95,6 +111,12 @@ def claimed_by_another(seen: ClusterStatus, replica: str) -> Verdict:
         f"{claim.replica} was allowed to go down {claim.age_seconds:.0f} s ago and is not back yet. Masters "
         f"restart one at a time; waiting up to {rest:.0f} s more",
     )
+
+
+def _or_destroy(verdict: Verdict) -> Verdict:
+    if verdict.open:
+        return verdict
+    return replace(verdict, reason=f"{verdict.reason}. To delete the whole cluster, run `ha-masters destroy`")
 
 
 def _without_a_leader(seen: ClusterStatus, replica: str) -> Verdict:

@@ -17,5 +17,5 @@ def volumes_leave(disks: Sequence[VolumeDisk]) -> Verdict:
         False,
         f"persistent volume disks ({listed(names(disks))}) still exist and would be orphaned. Delete these "
         "PersistentVolumeClaims and wait until the disks are deleted. To keep a disk, or if the API is down, "
-        "see docs/guides/volumes.md",
+        "see docs/guides/volumes.md. Afterwards, `ha-masters destroy` can delete the cluster",
     )
