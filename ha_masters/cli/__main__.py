@@ -42,6 +42,7 @@ COMMANDS: Mapping[str, Command] = {
     "heal": Command("Recreate a master that is gone or not reporting", "heal.command:cli"),
     "applied": Command("Check whether this commit and config are deployed", "applied:cli"),
     "adopt": Command("Import what an interrupted update left unrecorded", "adopt.command:cli"),
+    "destroy": Command("Delete a cluster, also after a failed update", "destroy.command:cli"),
     "support-bundle": Command("Write an archive for a bug report", "support_bundle.command:cli"),
     "kubeconfig": Command("Print the administrator's kubeconfig", "kubeconfig:cli"),
     "token": Command("Get a Google ID token for kubectl", "token.command:cli"),

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import json
 import os
+import re
+import signal
+import socket
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -18,6 +21,9 @@ State = dict[str, Any]
 
 ADOPTED = "adopts what an interrupted update has left"
 """The message by which `python -m admin adopt` is known in the stack's history."""
+
+_LOCK_HOLDER = re.compile(r"created by \S*@(\S+) \(pid (\d+)\)")
+_DELETED = re.compile(r"\s(gcp:\S+ \S+) deleted\b")
 
 
 def provider(settings: Mapping[str, str]) -> ProviderConfig:
@@ -31,7 +37,7 @@ class EngineError(Exception):
 
 class Engine:
     """Commands of one stack in the current folder; None for the selected one. With `deadline_seconds`, each command but
-    `up` fails after that time.
+    `up` and `destroy` fails after that time.
     """
 
     def __init__(self, stack: str | None, deadline_seconds: float | None = None) -> None:
@@ -62,9 +68,9 @@ class Engine:
         with _written(state) as file:
             self._run("stack", "import", "--file", file)
 
-    def preview(self) -> dict[str, Any]:
+    def preview(self, *words: str) -> dict[str, Any]:
         """Returns the output of `preview --json`. The EngineError of a rejected preview has its errors, not the JSON."""
-        command = self._words("preview", "--json")
+        command = self._words("preview", "--json", *words)
         done = self._finished(command, {})
         if not done.returncode:
             print(done.stderr, end="", file=sys.stderr)
@@ -99,6 +105,54 @@ class Engine:
                 with suppress(BrokenPipeError):  # A reader that has left must not interrupt the update.
                     print(line, end="", file=sys.stderr, flush=True)
         return running.returncode, "".join(said)
+
+    def destroy(self, urns: Sequence[str] | None, message: str, say: Callable[[str], None]) -> None:
+        """Deletes these resources, or all, whether or not they are protected, and as many as possible if one fails.
+
+        After Ctrl-C it waits until Pulumi has saved its state, and then raises KeyboardInterrupt.
+        """
+        flags = ("--yes", "--skip-preview", "--refresh", "--ignore-protect", "--continue-on-error")
+        targets = [word for urn in urns or () for word in ("--target", urn)]
+        said, interrupted = [], False
+        with subprocess.Popen(
+            self._words("destroy", *flags, "--message", message, *targets),
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            encoding="utf-8",
+            errors="replace",
+            process_group=0,  # So that Pulumi gets each Ctrl-C once: a second one ends it at once.
+        ) as running:
+            while running.returncode is None:
+                try:
+                    for line in running.stdout or ():
+                        said.append(line)
+                        if deleted := _DELETED.search(line):
+                            say(f"  deleted {deleted[1].rpartition(':')[2]}")
+                    running.wait()
+                except KeyboardInterrupt:
+                    interrupted = True
+                    running.send_signal(signal.SIGINT)
+                    say("Waiting for Pulumi to finish the running deletions …")
+        if interrupted:
+            raise KeyboardInterrupt
+        if running.returncode:
+            raise EngineError(
+                f"`pulumi destroy` failed:\n{''.join(said).rpartition('Diagnostics:')[2].strip(chr(10))}"
+            )
+
+    def ensure_idle(self, stack_urn: str) -> None:
+        """Raises EngineError if another command has locked the stack. It removes the lock of a killed one on this computer.
+
+        Pulumi can't be asked for locks, so this refreshes the stack's own entry, which changes nothing.
+        """
+        try:
+            self._run("refresh", "--yes", "--skip-preview", "--target", stack_urn)
+        except EngineError as error:
+            holders = _LOCK_HOLDER.findall(str(error))
+            if not holders or not all(_has_ended(host, int(pid)) for host, pid in holders):
+                raise
+            self._run("cancel", "--yes")
 
     def refresh(self, urns: Sequence[str]) -> None:
         targets = [word for urn in urns for word in ("--target", urn)]
@@ -150,6 +204,17 @@ class Engine:
             raise EngineError(
                 f"There is no `{command[0]}` on the PATH. Install it: https://www.pulumi.com/docs/install/"
             ) from None
+
+
+def _has_ended(host: str, pid: int) -> bool:
+    """Returns False for a process of another computer, which can't be checked."""
+    if host != socket.gethostname():
+        return False
+    try:
+        os.kill(pid, 0)
+    except OSError as error:
+        return isinstance(error, ProcessLookupError)
+    return False
 
 
 class _written:  # noqa: N801  (reads as a verb)

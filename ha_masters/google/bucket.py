@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from email.utils import parsedate_to_datetime
+from functools import partial
 from typing import Any
 from urllib.parse import quote
 
 import requests
 
+from ha_masters.google import batch
 from ha_masters.google.transport import Google
 
 _MOST_REWRITES, _REWRITE_SECONDS = 200, 120
+_BATCHES_AT_ONCE = 4
+_EMPTYING_PAUSES_SECONDS = (0.0, 0.0, 1.0, 2.0, 4.0, 8.0)
+"""Before each pass over the bucket. Cloud Storage limits the rate of deletions, and asks for exponential backoff."""
 
 
 class Bucket:
@@ -97,6 +104,27 @@ class Bucket:
         reply = self._google.send("DELETE", self._object(name), params=params)
         if reply.status_code not in (requests.codes.not_found, requests.codes.precondition_failed):
             reply.raise_for_status()
+
+    def empty(self) -> int:
+        """Deletes every version of every object for good, in batches, and returns their number. Raises OSError."""
+        deleted, problem = 0, "objects are still being written"
+        params = {"versions": "true", "maxResults": "1000", "fields": "nextPageToken,items(name,generation)"}
+        with ThreadPoolExecutor(_BATCHES_AT_ONCE) as pool:
+            for pause in _EMPTYING_PAUSES_SECONDS:
+                time.sleep(pause)
+                listed = 0
+                for _, page in self._google.pages(f"{self._bucket}/o", params):
+                    items = page.get("items") or ()
+                    urls = [f"{self._object(each['name'])}?generation={each['generation']}" for each in items]
+                    batches = [
+                        urls[at : at + batch.MOST_CALLS] for at in range(0, len(urls), batch.MOST_CALLS)
+                    ]
+                    for gone, reason in pool.map(partial(batch.delete_all, self._google), batches):
+                        deleted, problem = deleted + gone, reason or problem
+                    listed += len(urls)
+                if not listed:
+                    return deleted
+        raise OSError(f"Could not empty the bucket {self._bucket.rpartition('/')[2]}: {problem}")
 
     def _object(self, name: str) -> str:
         return f"{self._bucket}/o/{quote(name, safe='')}"
