@@ -13,8 +13,8 @@ A fault is a JSON object: what it matches (`method`, `resource`, `by`, `nth`, `t
     {"action": {"type": "signal", "group": 4711, "signal": "SIGINT", "when": "after" | "before"}}
 
 `delay` makes an operation take longer. On the creation of a service account, it is how long policies don't know the
-account yet. `slow_reply` holds back the reply itself, such as a token. `short_page` limits a page of a list to `items`; with
-0, an empty page comes before the real one.
+account yet; on its deletion, how long it is still listed. `slow_reply` holds back the reply itself, such as a token.
+`short_page` limits a page of a list to `items`; with 0, an empty page comes before the real one.
 
 `signal` reaches a whole process group, as Ctrl-C in a terminal does.
 

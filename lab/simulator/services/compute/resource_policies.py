@@ -1,4 +1,4 @@
-"""Resource policies: snapshot schedules. The lab takes no snapshots by them."""
+"""Resource policies: snapshot schedules. `scheduled_snapshots` runs them on demand."""
 
 from __future__ import annotations
 

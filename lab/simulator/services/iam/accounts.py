@@ -66,7 +66,8 @@ def get(call: Call) -> dict[str, Any]:
 @handles("iam.projects.serviceAccounts.list")
 def list_(call: Call) -> dict[str, Any]:
     own_project(call, call.params["name"])
-    accounts = _all(call)
+    gone = [each for _, each in call.store.list(_DELETED) if each.get("listedUntil", 0) > call.clock.time()]
+    accounts = [*_all(call), *(each["account"] for each in gone)]
     start, size = int(call.params.get("pageToken") or 0), int(call.params.get("pageSize") or 20)
     reply: dict[str, Any] = {"accounts": accounts[start : start + size]} if accounts[start:] else {}
     if accounts[start + size :]:
@@ -117,6 +118,8 @@ def delete(call: Call) -> dict[str, Any]:
         )
     call.store.delete(policies.ACCOUNTS, account["email"])
     gone = {"account": account, "at": call.clock.time(), "policy": policies.read(call, account["name"])}
+    if call.lab.extra_delay:
+        gone["listedUntil"] = call.clock.time() + call.lab.extra_delay
     call.store.put(_DELETED, account["uniqueId"], gone)
     policies.forget(call, account["name"])
     policies.rename_member(call, f"serviceAccount:{account['email']}", _deleted_member(account))
