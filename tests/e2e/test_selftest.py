@@ -16,12 +16,18 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
+import requests
 import yaml
 
-from ha_masters.lab.machines.image.recipe import PAUSE
-from ha_masters.lab.toolchain import ensure
+from ha_masters.lab.machines.image import archive
+from ha_masters.lab.machines.image.recipe import PAUSE, ContainerImage
+from ha_masters.lab.toolchain import ensure, kubernetes
+from ha_masters.lab.toolchain.kubernetes.recipe import KUBERNETES
+from ha_masters.node.contract.cloud_controller import NAME
+from tests.e2e import volumes
 from tests.e2e.lab import Lab, cloud_of_machines, on_machines
 from tests.e2e.site import GATE_SECONDS, OUTSIDE
+from tests.e2e.web import hand_out
 from tests.stack.harness import PROJECT, REGION, Cloud, Stack, cloud
 from tests.waiting import until
 
@@ -30,22 +36,47 @@ pytestmark = [*on_machines(timeout=5400), pytest.mark.live]
 
 def test_a_whole_run_passes_and_leaves_nothing(tmp_path: Path) -> None:
     with cloud_of_machines(tmp_path) as running:
-        outside = Lab(tmp_path, running).outside()
+        lab = Lab(tmp_path, running)
+        outside, images = lab.outside(), [_cloud_controller(tmp_path), *volumes.archives(tmp_path)]
         with _simulator_in(outside[-1], running), _selftest(tmp_path, running, outside) as process:
-            code = process.wait()
+            code = _wait_and_hand_out(process, lab, images)
         report = _report(tmp_path, running)
     assert (code, "**Passed.**" in report) == (0, True)
-    assert [row.split(" | ")[-1] for row in report.splitlines() if row.startswith("| ")][1:] == ["0 |"] * 7
+    assert [row.split(" | ")[-1] for row in report.splitlines() if row.startswith("| ")][1:] == ["0 |"] * 8
 
 
 def test_ctrl_c_during_the_first_update_leaves_nothing(tmp_path: Path) -> None:
     with cloud(tmp_path / "cloud") as running:
+        policy = {"compute.managed.restrictProtocolForwardingCreationForTypes": {"enforce": True}}
+        requests.post(f"{running.url}/lab/v1/org-policies", json=policy, timeout=10).raise_for_status()
         with _selftest(tmp_path, running) as process:
             until("a VM exists", lambda: running.facts()["instances"] or process.poll() is not None, 300)
             os.killpg(process.pid, signal.SIGINT)  # As a terminal does.
             code = process.wait()
         report = _report(tmp_path, running)
     assert (code, "Interrupted at the step: Create one master" in report) == (130, True)
+
+
+def _cloud_controller(folder: Path) -> Path:
+    program, file = f"/{NAME}", folder / f"{NAME}.tar"
+    built = kubernetes.ensure("cloud") / NAME
+    archive.write(ContainerImage(f"ha-masters.local/{NAME}:v{KUBERNETES}", built, program, (program,)), file)
+    return file
+
+
+def _wait_and_hand_out(process: subprocess.Popen[bytes], lab: Lab, images: Sequence[Path]) -> int:
+    """The machines' image lacks the cloud controller and the disk driver. Each machine gets them once there is a pool."""
+    served: set[str] = set()
+    while True:
+        with suppress(subprocess.TimeoutExpired):
+            return process.wait(3)
+        with suppress(
+            OSError, AssertionError, KeyError, subprocess.TimeoutExpired
+        ):  # It may still be booting.
+            if any("pools" in each.read_text() for each in lab.folder.glob("*/Pulumi.selftest.yaml")):
+                for machine in sorted(lab.machines().keys() - served):
+                    hand_out(lab, [machine], images)
+                    served.add(machine)
 
 
 def _report(folder: Path, running: Cloud) -> str:

@@ -6,6 +6,7 @@ import base64
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from http import HTTPStatus
 from itertools import count, pairwise
 from pathlib import Path
 from typing import Any, Final
@@ -40,6 +41,16 @@ class Api:
     def create(self, path: str, name: str, **fields: Any) -> dict[str, Any]:
         return self._call("POST", path, json={"metadata": {"name": name}, **fields})
 
+    def delete(self, path: str) -> bool:
+        """Returns whether the object still existed."""
+        try:
+            self._call("DELETE", path)
+        except requests.HTTPError as error:
+            if error.response is None or error.response.status_code != HTTPStatus.NOT_FOUND:
+                raise
+            return False
+        return True
+
     def items(self, path: str) -> Iterator[dict[str, Any]]:
         page = {"limit": "1000"}
         while True:
@@ -64,6 +75,12 @@ class Api:
                 f"{method} {path} answered {reply.status_code}: {reply.text[:300]}", response=reply
             )
         return dict(reply.json())
+
+
+def fetch(url: str) -> bool:
+    """Raises OSError unless the answer is a success."""
+    requests.get(url, timeout=TIMEOUT_SECONDS).raise_for_status()
+    return True
 
 
 class Writer:

@@ -1,8 +1,9 @@
-"""Tests ha-masters in your Google Cloud project, with a throwaway cluster. It states the cost and asks first.
+"""Tests ha-masters in your Google Cloud project, with a throwaway cluster. It checks the project,
+states the cost and asks first.
 
 The cluster grows from one master to three, has each replaced, and shrinks again. It then gets a node pool with a workload,
-has the worker replaced, and is restored from a snapshot. A client measures the API's downtime. Everything is deleted at the
-end, also after a failure or Ctrl-C. The report has no secret.
+has the worker replaced, gets a LoadBalancer Service and a volume, and is restored from a snapshot. A client measures the
+API's downtime. Everything is deleted at the end, also after a failure or Ctrl-C. The report has no secret.
 
 Exit status: 0 if it passed, 1 if it failed or you declined, 3 if something may be left in the project, 130 after Ctrl-C.
 """
@@ -27,7 +28,8 @@ import yaml
 
 from ha_masters.cli.engine import EngineError, provider
 from ha_masters.cli.invocation import INTERRUPTED
-from ha_masters.cli.selftest.leftovers import leftovers
+from ha_masters.cli.selftest import readiness
+from ha_masters.cli.selftest.cleanup import clean_up
 from ha_masters.cli.selftest.plan import OWN_SETTINGS, PREFIX, RESTORE, Plan, foreign_keys
 from ha_masters.cli.selftest.report import Report
 from ha_masters.cli.selftest.scenario import CheckError, Scenario
@@ -40,7 +42,6 @@ from ha_masters.google.bucket import Bucket
 from ha_masters.google.provider_config import ProviderRefusedError
 from ha_masters.google.references import last_name
 from ha_masters.google.transport import Google, shared
-from ha_masters.node.contract.bucket_layout import END
 
 LEFT: Final = 3
 _SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -95,12 +96,17 @@ def cli(
         google = _google({**given, "gcp:project": project})
         zones = list(islice(cycle(zones or _zones(google, project, region)), 3))
         plan = Plan(f"{PREFIX}{secrets.token_hex(3)}", project, region, zones, networks, given)
+        plan, changes = readiness.adapted(plan, google)
         cost, config = plan.cost(), plan.parsed(plan.steps()[0])
     except (ConfigErrors, ProviderRefusedError) as error:
         raise click.UsageError(str(error)) from None
     except OSError as error:
         raise click.ClickException(f"Nothing was created: {error}") from None
     image = image or _pause(config)
+    for change in changes:
+        _say(f"Adapted to an organization policy: {change}")
+    if not _is_ready(plan, google):
+        return 1
     titles = [*(step.title for step in plan.steps()), RESTORE]
     _say(
         f"This creates the cluster {plan.name} in {project}, {region}, with up to three VMs, and deletes it again:"
@@ -109,12 +115,21 @@ def cli(
     _say(f"{cost} Expect about an hour.")
     if not (yes or _agreed()):
         return 1
-    return _run(plan, config, google, image)
+    facts = {**_facts(plan, config), "Adapted to organization policies": " ".join(changes) or "nothing"}
+    return _run(plan, Report(facts, _hidden(plan.given)), google, image)
 
 
-def _run(plan: Plan, config: StackConfig, google: Google, image: str) -> int:
+def _is_ready(plan: Plan, google: Google) -> bool:
+    found = readiness.problems(plan, google)
+    for line in found:
+        _say(f"{line.verdict:<7}  {line.text}")
+    if stopped := any(line.verdict == "stop" for line in found):
+        _say(f"The self-test would fail in {plan.project}. Nothing was created.")
+    return not stopped
+
+
+def _run(plan: Plan, report: Report, google: Google, image: str) -> int:
     workspace, names = Workspace(Path(plan.name)), Names(plan.name, plan.project)
-    report = Report(_facts(plan, config), _hidden(plan.given))
     _say(
         f"Pulumi's output is in {workspace.log}. If this process is killed, run {_clean_up_command(workspace)}."
     )
@@ -137,27 +152,16 @@ def _run(plan: Plan, config: StackConfig, google: Google, image: str) -> int:
             with suppress(EngineError, OSError):
                 workspace.ha_masters("support-bundle", "--output", f"{workspace.folder}.tar.gz")
                 _say(f"Wrote the support bundle {plan.name}.tar.gz.")
-        clean = _clean_up(
-            workspace, google, names, report, interrupted=report.interrupted or bool(report.failure)
-        )
+        clean = _clean_up(workspace, google, names, report)
         Path(f"{plan.name}.md").write_text(report.markdown(), encoding="utf-8")
     _say(f"Wrote the report {plan.name}.md.")
     return LEFT if not clean else INTERRUPTED if report.interrupted else int(bool(report.failure))
 
 
-def _clean_up(
-    workspace: Workspace, google: Google, names: Names, report: Report, *, interrupted: bool
-) -> bool:
+def _clean_up(workspace: Workspace, google: Google, names: Names, report: Report) -> bool:
     """Returns whether nothing is left. Otherwise the directory stays, for another attempt."""
     _say(f"Deleting {names.cluster} …")
-    # A first update that didn't finish has no `ClusterEnd` to write this, and the guards would keep the only data disk.
-    with suppress(OSError):  # The bucket may not exist yet.
-        Bucket(google, names.bucket).write(END, {"cluster": names.cluster})
-    try:
-        workspace.destroy(interrupted=interrupted)
-    except (EngineError, OSError) as error:
-        report.cleanup_failure = str(error)
-    report.left = leftovers(google, names)
+    clean_up(workspace, google, names, report)
     _say("\n".join(report.cleanup()))
     if report.left:
         _say(
@@ -181,9 +185,7 @@ def _clean_up_earlier(workspace: Workspace) -> int:
         )
     with _interruptible_once() as protect:
         protect.append(True)
-        clean = _clean_up(
-            workspace, _google(config), Names(name, config["gcp:project"]), Report({}), interrupted=True
-        )
+        clean = _clean_up(workspace, _google(config), Names(name, config["gcp:project"]), Report({}))
     return 0 if clean else LEFT
 
 

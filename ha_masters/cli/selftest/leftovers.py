@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
+from ha_masters.cli.selftest import sweep
 from ha_masters.config.resource_names import Names
 from ha_masters.google.bucket import Bucket
 from ha_masters.google.references import last_name
@@ -50,6 +51,11 @@ def leftovers(google: Google, names: Names) -> Leftovers:
             found += [f"{kind} {name}" for name in listing() if names.cluster in name.replace("_", "-")]
         except OSError as error:
             unchecked.append(f"{kind}: {error}")
+    try:
+        unnamed = [(kind, doc) for kind, doc in sweep.find(google, names) if names.cluster not in doc["name"]]
+        found += [f"{kind} {doc['name']}" for kind, doc in unnamed]
+    except OSError as error:
+        unchecked.append(f"load balancers, volumes and snapshots: {error}")
     return Leftovers(tuple(found), tuple(unchecked))
 
 

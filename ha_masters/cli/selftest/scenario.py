@@ -1,4 +1,6 @@
-"""Runs the steps of a self-test. After each, all nodes must be Ready, the status healthy, and no acknowledged write lost."""
+"""Runs the steps of a self-test. After each, all nodes must be Ready, the status healthy, no acknowledged write lost, and
+the preview empty.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +13,14 @@ from typing import Any, Final, TypeVar
 import requests
 
 from ha_masters.cli.engine import EngineError
+from ha_masters.cli.selftest import workload
 from ha_masters.cli.selftest.client import (
     CONFIG_MAPS,
     NAMESPACE,
     WRITE_TIMEOUT_SECONDS,
     Api,
     Writer,
+    fetch,
     longest_gap,
 )
 from ha_masters.cli.selftest.plan import RESTORE, Plan, Step
@@ -31,7 +35,7 @@ T = TypeVar("T")
 WAIT_SECONDS, POLL_SECONDS = 600.0, 5.0
 """The deadline leaves room for a backup, which is due every five minutes."""
 
-DEPLOYMENTS: Final = "/apis/apps/v1/namespaces/selftest/deployments"
+DEPLOYMENTS: Final = workload.DEPLOYMENTS
 BEFORE, AFTER = "before-the-snapshot", "after-the-snapshot"
 
 
@@ -60,11 +64,12 @@ class Scenario:
 
     def run(self) -> None:
         """Raises CheckError, EngineError or OSError at the first failure."""
-        steps = self._plan.steps()
         try:
-            for step in steps:
+            for step in self._plan.steps():
                 self._begin(step.title)
-                self._perform(step, replaces=bool(step.flags) or step is steps[-1])
+                self._perform(step)
+                if step.settings.get("persistentDisks"):
+                    self._service_and_volume()
             self._restore()
         finally:
             if self._writer:
@@ -74,10 +79,8 @@ class Scenario:
         self._report.running = title
         self._say(f"{title} …")
 
-    def _perform(self, step: Step, *, replaces: bool = False, kept: Collection[str] | None = None) -> None:
-        """`replaces`: the step replaces the workers, or without any the masters. `kept` are the writes that must remain;
-        by default all.
-        """
+    def _perform(self, step: Step, *, kept: Collection[str] | None = None) -> None:
+        """`kept` are the writes that must remain; by default all."""
         began, measured = time.monotonic(), self._writer is not None
         self._workspace.up(self._plan.stack_config(step), step.flags)
         updated = time.monotonic()
@@ -85,10 +88,10 @@ class Scenario:
         until("an acknowledged write", lambda: max(writer.acknowledged.values(), default=0) > updated)
         former = self._vms
         self._vms = until(
-            f"{step.nodes} Ready nodes", partial(self._ready_nodes, step, former if replaces else {})
+            f"{step.nodes} Ready nodes", partial(self._ready_nodes, step, former if step.replaces else {})
         )
         if "pools" in step.settings:
-            until("the workload", self._workload_runs)
+            until("the workload", partial(self._runs, "workload", 2))
         until("a healthy status", self._is_healthy)
         ended, written = time.monotonic(), writer.acknowledged
         lost = set(written if kept is None else kept) - until("the list of writes", self._stored)
@@ -98,6 +101,7 @@ class Scenario:
         self._say(f"  {result}")
         if lost:
             raise CheckError(f"{len(lost)} acknowledged writes were lost, such as {min(lost)}.")
+        self._workspace.expect_no_changes()
 
     def _connect(self) -> Writer:
         kubeconfig, folder = self._workspace.kubeconfig(), self._workspace.folder
@@ -142,27 +146,26 @@ class Scenario:
             raise CheckError(f"{', '.join(unchanged)} still run on the same VMs")
         return boots
 
-    def _workload_runs(self) -> bool:
-        labels = {"app": "workload"}
-        confined = {
-            "allowPrivilegeEscalation": False,
-            "capabilities": {"drop": ["ALL"]},
-            "runAsNonRoot": True,
-            "runAsUser": 65_535,
-            "seccompProfile": {"type": "RuntimeDefault"},
-        }
-        container = {
-            "name": "main",
-            "image": self._image,
-            "imagePullPolicy": "IfNotPresent",
-            "securityContext": confined,
-        }
-        template = {"metadata": {"labels": labels}, "spec": {"containers": [container]}}
-        spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
-        available = self._ensure(DEPLOYMENTS, "workload", spec=spec)["status"].get("availableReplicas", 0)
-        if available < spec["replicas"]:
-            raise CheckError(f"{available} of {spec['replicas']} pods are available")
+    def _runs(self, name: str, replicas: int) -> bool:
+        spec = workload.deployment(name, self._image, replicas)
+        available = self._ensure(DEPLOYMENTS, name, spec=spec)["status"].get("availableReplicas", 0)
+        if available < replicas:
+            raise CheckError(f"{available} of {replicas} pods are available")
         return True
+
+    def _service_and_volume(self) -> None:
+        """Deleting them needs other permissions of the masters than creating them."""
+        until("the claim", lambda: self._ensure(workload.CLAIMS, workload.VOLUME, spec=workload.CLAIM))
+        address = until("the Service's address", self._service_address)
+        until("a pod that mounts the volume", partial(self._runs, workload.VOLUME, 1))
+        until("the Service to answer this computer", partial(fetch, f"http://{address}/ready"))
+        released = partial(workload.release, self._api, self._plan.name)
+        until("the deletion of the load balancer and the disk", released)
+
+    def _service_address(self) -> str:
+        name = self._plan.name
+        found = self._ensure(workload.services(name), name, spec=workload.service(self._plan.networks))
+        return next((each["ip"] for each in found["status"].get("loadBalancer", {}).get("ingress", ())), "")
 
     def _restore(self) -> None:
         """Writes before the snapshot must return, and one after it must not."""

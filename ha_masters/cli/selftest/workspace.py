@@ -59,6 +59,10 @@ class Workspace:
         self._configure(config)
         self._pulumi("up", "--yes", *flags)
 
+    def expect_no_changes(self) -> None:
+        """Raises EngineError, with the difference, unless a preview is empty."""
+        self._pulumi("preview", "--expect-no-changes", "--diff")
+
     def kubeconfig(self) -> str:
         return self._output(["pulumi", "stack", "output", "kubeconfig", "--show-secrets"])
 
@@ -69,23 +73,9 @@ class Workspace:
         """Runs another of our commands on this stack. Raises EngineError unless it exits with 0."""
         self._run([sys.executable, "-m", "ha_masters.cli", *arguments])
 
-    def destroy(self, *, interrupted: bool) -> None:
-        """Deletes what the state has, and what an `interrupted` update created without recording it. Raises EngineError."""
-        if interrupted:
-            self._pulumi("cancel", "--yes", check=False)
-            with suppress(
-                EngineError
-            ):  # The destroy may succeed anyway, and leftovers are listed afterwards.
-                self.ha_masters("adopt", "--yes")
-        for left in reversed(range(DESTROYS)):
-            try:
-                self._pulumi("state", "unprotect", "--all", "--yes", check=False)
-                self._pulumi("destroy", "--yes", "--skip-preview")
-            except EngineError:
-                if not left:
-                    raise
-            else:
-                return
+    def destroy(self, *, interrupted: bool = False) -> None:
+        """Raises EngineError. `interrupted` has no effect: the command finds that out itself."""
+        self.ha_masters("destroy", "--yes")
 
     def _configure(self, config: Mapping[str, Any]) -> None:
         """Keeps the salt that Pulumi adds to the file."""
@@ -96,12 +86,8 @@ class Workspace:
         unfinished.write_text(text, encoding="utf-8")
         unfinished.replace(self._config)
 
-    def _pulumi(self, *arguments: str, check: bool = True) -> None:
-        try:
-            self._run(["pulumi", *arguments, "--non-interactive", "--color", "never"])
-        except EngineError:
-            if check:
-                raise
+    def _pulumi(self, *arguments: str) -> None:
+        self._run(["pulumi", *arguments, "--non-interactive", "--color", "never"])
 
     def _environment(self) -> dict[str, str]:
         ignored = ("PULUMI_CONFIG_PASSPHRASE", "HA_MASTERS_CLUSTER")

@@ -29,7 +29,13 @@ def own_commands(cloud, monkeypatch):
     """Returns the calls of our other commands, which need a real state. The cluster gets a known name."""
     calls = []
     monkeypatch.setattr(command.secrets, "token_hex", lambda _: "abc123")
-    monkeypatch.setattr(Workspace, "ha_masters", lambda _, name, *__: calls.append(name))
+
+    def run(workspace, name, *_):
+        calls.append(name)
+        if name == "destroy":
+            workspace._pulumi(name)
+
+    monkeypatch.setattr(Workspace, "ha_masters", run)
     return calls
 
 
@@ -56,8 +62,8 @@ def test_a_failure_is_cleaned_up_and_reported_without_secrets(fake_pulumi, own_c
         f"[ $1 != up ] || {{ echo 'error: quota exceeded for lab-owner@own'; echo '{KEY}'; exit 1; }}"
     )
     assert main([*ARGUMENTS, "--yes", with_config(**{"gcp:accessToken": "lab-owner@own"})]) == 1
-    assert calls.read_text().split() == ["stack", "version", "up", "cancel", "state", "destroy"]
-    assert own_commands == ["support-bundle", "adopt"]
+    assert calls.read_text().split() == ["stack", "version", "up", "destroy"]
+    assert own_commands == ["support-bundle", "destroy"]
     for expected in ("Failed at the step: Create one master", "quota exceeded", "Nothing is left"):
         assert expected in report()
     assert not re.search("MHcCAQEE|lab-owner@own", report())
@@ -73,8 +79,17 @@ def test_a_signal_cancels_the_update_and_no_further_one_the_cleanup(name, fake_p
       destroy) {send}; sleep 0.1; echo destroyed >> {tmp_path}/calls;;
     esac""")
     assert main([*ARGUMENTS, "--yes"]) == 130
-    assert calls.read_text().split()[2:] == ["up", "cancelled", "cancel", "state", "destroy", "destroyed"]
+    assert calls.read_text().split()[2:] == ["up", "cancelled", "destroy", "destroyed"]
     assert "Interrupted at the step: Create one master" in report()
+
+
+def test_the_report_names_an_adaptation_that_the_first_update_has(fake_pulumi, cloud, tmp_path):
+    policy = "compute.managed.restrictProtocolForwardingCreationForTypes"
+    cloud.post("/lab/v1/org-policies", {policy: {"enforce": True}})
+    fake_pulumi(f"[ $1 != up ] || {{ cp Pulumi.selftest.yaml {tmp_path}; exit 1; }}")
+    assert main([*ARGUMENTS, "--yes"]) == 1
+    assert "loadBalancer: always" in (tmp_path / "Pulumi.selftest.yaml").read_text()
+    assert f"api.loadBalancer is always, because {policy} forbids" in report()
 
 
 def test_a_bug_is_cleaned_up_too(fake_pulumi, monkeypatch):
@@ -101,7 +116,6 @@ def test_leftovers_are_listed_and_a_later_run_cleans_up(fake_pulumi, cloud):
     assert {each.status for each in created} == {200}
     assert main([*ARGUMENTS, "--yes"]) == command.LEFT
     assert calls.read_text().split().count("destroy") == 3
-    assert cloud.get(f"/storage/v1/b/{bucket}/o/desired%2Fended.json").status == 200, "the guards are lifted"
     assert re.findall(r"- (?:Left:|Could not list) (.*)", report()) == [
         f"addresses europe-west1/{NAME}-api",
         f"buckets {bucket}",

@@ -23,6 +23,7 @@ class Cluster:
 
     def __init__(self, fault):
         self.fault, self.updates, self.boots = fault, [], {}
+        self.objects = {}
         self.maps, self.snapshot, self.numbers = [], [], itertools.count(1)
 
     def up(self, config, flags):
@@ -37,6 +38,18 @@ class Cluster:
         if "restoreFrom" in config["ha-masters:etcd"] and self.fault != "restores nothing":
             self.maps = [] if self.fault == "restores too little" else list(self.snapshot)
 
+    def expect_no_changes(self):
+        if self.fault == "drifts" and "restoreFrom" in self.updates[-1]["ha-masters:etcd"]:
+            raise EngineError("no changes were expected")
+
+    def fetch(self, url):
+        if self.fault == "drops traffic" or url != "http://192.0.2.7/ready":
+            raise OSError("timed out")
+        return True
+
+    def delete(self, path):
+        return bool(self.objects.pop(path, None))
+
     def kubeconfig(self):
         return ""
 
@@ -47,12 +60,19 @@ class Cluster:
     def create(self, path, name, **_):
         if path == CONFIG_MAPS:
             self.maps.append(name)
-        available = 1 if self.fault == "lacks a pod" else 2
-        return {"metadata": {"resourceVersion": "7"}, "status": {"availableReplicas": available}}
+        self.objects[f"{path}/{name}"] = True
+        available = {("lacks a pod", "workload"): 1, ("mounts nothing", "volume"): 0}.get(
+            (self.fault, name), 2
+        )
+        ingress = [] if self.fault == "gives no address" else [{"ip": "192.0.2.7"}]
+        status = {"availableReplicas": available, "loadBalancer": {"ingress": ingress}}
+        return {"metadata": {"resourceVersion": "7"}, "status": status}
 
     def items(self, path):
         if path == CONFIG_MAPS:
             return [{"metadata": {"name": name}} for name in list(self.maps)]
+        if path.endswith("persistentvolumes"):
+            return [{}] if self.fault == "keeps the disk" else []
         conditions = [{"type": "Ready", "status": str(self.fault != "is not Ready")}]
         return [
             {"metadata": {"name": name}, "status": {"nodeInfo": {"bootID": boot}, "conditions": conditions}}
@@ -79,6 +99,8 @@ def run(monkeypatch):
 
     def until(what, attempt):
         with monkeypatch.context() as patch:
+            if "deletion" in what:  # The first attempt only requests it.
+                attempt()
             patch.setattr(scenario, "WAIT_SECONDS", 60 if "acknowledged" in what else 0)
             return waits(what, attempt)
 
@@ -87,6 +109,7 @@ def run(monkeypatch):
     def run(fault):
         cluster, report = Cluster(fault), Report({})
         monkeypatch.setattr(scenario, "Api", lambda *_: cluster)
+        monkeypatch.setattr(scenario, "fetch", cluster.fetch)
         Scenario(PLAN, cluster, cluster, "pause", report, lambda _: None).run()
         return cluster, report
 
@@ -95,9 +118,9 @@ def run(monkeypatch):
 
 def test_a_sound_cluster_passes_every_step(run):
     cluster, report = run("")
-    assert [len(each["ha-masters:replicas"]) for each in cluster.updates] == [1, 3, 3, 1, 1, 1, 1]
+    assert [len(each["ha-masters:replicas"]) for each in cluster.updates] == [1, 3, 3, 1, 1, 1, 1, 1]
     assert cluster.updates[-1]["ha-masters:etcd"]["restoreFrom"] == "good"
-    assert [(each.downtime is None, each.lost) for each in report.steps] == [(True, 0)] + [(False, 0)] * 6
+    assert [(each.downtime is None, each.lost) for each in report.steps] == [(True, 0)] + [(False, 0)] * 7
     assert "**Passed.**" in report.markdown()
 
 
@@ -110,12 +133,17 @@ def test_a_sound_cluster_passes_every_step(run):
         ("keeps the masters", "m1, m2, m3 still run on the same VMs"),
         ("keeps the worker", "still run on the same VMs"),
         ("lacks a pod", "1 of 2 pods are available"),
+        ("gives no address", "the Service's address"),
+        ("drops traffic", "the Service to answer"),
+        ("mounts nothing", "mounts the volume: 0 of 1"),
+        ("keeps the disk", "the deletion of the load balancer and the disk"),
+        ("drifts", "no changes were expected"),
         ("restores nothing", "nothing was restored"),
         ("restores too little", "acknowledged writes were lost"),
     ],
 )
 def test_a_broken_promise_fails(run, fault, message):
-    with pytest.raises(CheckError, match=message):
+    with pytest.raises((CheckError, EngineError), match=message):
         run(fault)
 
 
