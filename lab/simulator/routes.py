@@ -12,7 +12,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from ha_masters.lab.simulator import operations
+from ha_masters.lab.simulator import operations, scheduled_snapshots
 from ha_masters.lab.simulator.context import Lab
 from ha_masters.lab.simulator.enabled_services import EnabledServices
 from ha_masters.lab.simulator.firewall_policies import FirewallPolicies
@@ -77,6 +77,9 @@ def routes(lab: Lab) -> list[Route]:
                 return JSONResponse({"error": str(error)}, 400)
         return JSONResponse({"profile": lab.latency.profile, "scale": lab.latency.scale})
 
+    async def run_schedules(_: Request) -> Response:
+        return JSONResponse({"snapshots": await run_in_threadpool(scheduled_snapshots.take, lab)})
+
     async def quotas(request: Request) -> Response:
         limits = Quotas(lab.store)
         return await _settled(request, limits.set, limits.limits)
@@ -114,5 +117,6 @@ def routes(lab: Lab) -> list[Route]:
         Route("/lab/v1/org-policies", org_policies, methods=["GET", "POST"]),
         Route("/lab/v1/firewall-policies", firewall_policies, methods=["GET", "POST"]),
         Route("/lab/v1/services", services, methods=["GET", "POST"]),
+        Route("/lab/v1/scheduled-snapshots", run_schedules, methods=["POST"]),
         Route("/lab/v1/reset", reset, methods=["POST"]),
     ]

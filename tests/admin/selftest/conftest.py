@@ -10,18 +10,13 @@ from ha_masters.lab.simulator.server import Simulator
 
 
 @pytest.fixture
-def simulator(tmp_path):
-    with Simulator(tmp_path / "simulator") as running:
-        yield running
-
-
-@pytest.fixture
-def cloud(simulator, tmp_path, monkeypatch):
-    for name, value in environment.google(simulator.url, "lab-project", "europe-west1").items():
-        monkeypatch.setenv(name, value)
-    (tmp_path / "cwd").mkdir()
-    monkeypatch.chdir(tmp_path / "cwd")
-    return Client(simulator.url)
+def cloud(tmp_path, monkeypatch):
+    with Simulator(tmp_path / "simulator") as simulator:
+        for name, value in environment.google(simulator.url, "lab-project", "europe-west1").items():
+            monkeypatch.setenv(name, value)
+        (tmp_path / "cwd").mkdir()
+        monkeypatch.chdir(tmp_path / "cwd")
+        yield Client(simulator.url)
 
 
 @pytest.fixture

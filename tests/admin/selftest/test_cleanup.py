@@ -13,7 +13,6 @@ from ha_masters.cli.selftest.report import Report
 from ha_masters.config.resource_names import Names
 from ha_masters.google import balancer
 from ha_masters.google.volumes import LABEL
-from ha_masters.lab.simulator import scheduled_snapshots
 from tests.components.preflight.projects import through
 
 NAME = "selftest-abc123"
@@ -99,7 +98,7 @@ def test_a_load_balancer_and_an_attached_volume_are_deleted_before_the_destroy(c
     assert len(sweep.find(through(), Names("prod", "lab-project"))) == len(parts("prod"))
 
 
-def test_a_snapshot_that_the_schedule_takes_during_the_destroy_is_deleted(simulator, cloud, monkeypatch):
+def test_a_snapshot_that_the_schedule_takes_during_the_destroy_is_deleted(cloud, monkeypatch):
     schedule = {"schedule": {"dailySchedule": {"daysInCycle": 1, "startTime": "03:00"}}}
     create(cloud, f"{REGION}/resourcePolicies", {"name": "daily", "snapshotSchedulePolicy": schedule})
     for cluster in (NAME, "prod"):
@@ -111,7 +110,7 @@ def test_a_snapshot_that_the_schedule_takes_during_the_destroy_is_deleted(simula
         )
 
     def destroy():
-        assert len(scheduled_snapshots.take(simulator.lab)) == 2
+        assert len(cloud.post("/lab/v1/scheduled-snapshots", {})["snapshots"]) == 2
         cloud.delete(f"{ZONE}/disks/{NAME}-m1-b-data")
 
     assert not cleaned(monkeypatch, destroy).left
