@@ -67,6 +67,7 @@ _EXACT = {
     "iamcredentials.projects.serviceAccounts.generateAccessToken": "iam.serviceAccounts.getAccessToken",
 }
 _WORKLOAD_POOLS = "iam.projects.locations.workloadIdentityPools"
+_SERVICES = {"cloudresourcemanager": "resourcemanager"}
 _RENAMED = {
     "regionDisks": "disks",
     "regionHealthChecks": "regionHealthChecks",
@@ -81,7 +82,7 @@ def permission_of(method_id: str) -> str:
     if method_id in _EXACT:
         return _EXACT[method_id]
     parts = method_id.split(".")
-    service, middle, verb = parts[0], parts[1:-1], parts[-1]
+    service, middle, verb = _SERVICES.get(parts[0], parts[0]), parts[1:-1], parts[-1]
     collection = _RENAMED.get(middle[-1], middle[-1]) if middle else ""
     if method_id.startswith(_WORKLOAD_POOLS):
         collection = "workloadIdentityPoolProviders" if "providers" in middle else "workloadIdentityPools"
