@@ -22,6 +22,10 @@ def _wrong_state(key: str, status: str, action: str) -> ApiError:
 
 @handles("compute.instances.start")
 def start(call: Call) -> Doc:
+    return _start(call)
+
+
+def _start(call: Call) -> Doc:
     key, doc = resources.existing(call, INSTANCES)
     if doc["status"] in ("STOPPING", "SUSPENDING", "SUSPENDED"):
         raise _wrong_state(key, doc["status"], "start")
@@ -45,7 +49,7 @@ def start_with_encryption_key(call: Call) -> Doc:
         if relative(source) not in attached:
             raise invalid(f"{field}.source", source, "The disk is not attached to the instance.")
         disk_keys.requested(disk, field)
-    return start(call)
+    return _start(call)
 
 
 @handles("compute.instances.stop")
