@@ -14,6 +14,10 @@ import math
 import re
 from collections.abc import Iterable
 
+from ha_masters.node.contract.machine_size import CUSTOM
+from ha_masters.node.contract.machine_size import at_most as at_most
+from ha_masters.node.contract.machine_size import custom as custom
+
 BALANCED, SSD, HYPERDISK = "pd-balanced", "pd-ssd", "hyperdisk-balanced"
 
 BOOT_DISKS = (BALANCED, SSD, HYPERDISK)
@@ -61,16 +65,10 @@ https://docs.cloud.google.com/compute/docs/accelerator-optimized-machines.
 _SMALL_MB = {"f1-micro": 614, "g1-small": 1_740, "e2-micro": 1_024, "n1-highcpu-2": 1_843}
 """The predefined types with less than 2 GB: https://docs.cloud.google.com/compute/docs/general-purpose-machines."""
 
-_CUSTOM = re.compile(r"(?:.+-)?custom-(micro|small|medium|\d+)-(\d+)(?:-ext)?")
 _CUSTOM_GB = {"n1": (0.9, 6.5), **dict.fromkeys(("e2", "n2", "n2d"), (0.5, 8.0))}
 """Least and most memory for each CPU of a custom machine, without extended memory, where it isn't a shared core:
 https://docs.cloud.google.com/compute/docs/general-purpose-machines.
 """
-
-_PREDEFINED = re.compile(r"[cent]\d[ad]?-(standard|highmem|highcpu)-(\d+)(?:-.+)?")
-_GB_PER_CPU = {"highcpu": 2, "standard": 4, "highmem": 8}
-_SHARED_CORE = {"e2-micro": (2, 1024), "e2-small": (2, 2048), "e2-medium": (2, 4096)}
-"""The most that any of these families has: https://docs.cloud.google.com/compute/docs/general-purpose-machines."""
 
 MEMORY_STEP_MB = 256
 """Of custom machines: https://docs.cloud.google.com/compute/docs/instances/creating-instance-with-custom-machine-type."""
@@ -151,24 +149,9 @@ def memory_mb(machine_type: str) -> int | None:
     return made[1] if made else _SMALL_MB.get(machine_type)
 
 
-def at_most(machine_type: str) -> tuple[int | None, int | None]:
-    """Returns upper bounds of CPUs and MB of memory, where the type's name gives them."""
-    if made := custom(machine_type):
-        return max(2, made[0]), made[1]
-    if found := _PREDEFINED.fullmatch(machine_type):
-        return int(found[2]), int(found[2]) * _GB_PER_CPU[found[1]] * 1024
-    return _SHARED_CORE.get(machine_type, (None, None))
-
-
-def custom(machine_type: str) -> tuple[int, int] | None:
-    """CPUs and MB of memory of a custom type, a shared core counted as one; None for a type that isn't custom."""
-    found = _CUSTOM.fullmatch(machine_type)
-    return (int(found[1]) if found[1].isdigit() else 1, int(found[2])) if found else None
-
-
 def custom_memory_mb(machine_type: str) -> tuple[int, int] | None:
     """Returns the least and the most that a custom type may have; None where that isn't known, and for extended memory."""
-    found, known = _CUSTOM.fullmatch(machine_type), _CUSTOM_GB.get(family(machine_type))
+    found, known = CUSTOM.fullmatch(machine_type), _CUSTOM_GB.get(family(machine_type))
     if not found or not known or not found[1].isdigit() or machine_type.endswith("-ext"):
         return None
     least, most = (int(found[1]) * each * 1_024 for each in known)

@@ -22,8 +22,9 @@ def impact(seen: Workloads, after: Future, now: float) -> list[str]:
     stranded = _stranded(evicted, after)
     lost = {each.name for workloads in stranded.values() for each in workloads}
     no_node = [
-        f"{_names(workloads)} would have no node after this update: {reason}. {_outcome(workloads, after)}"
+        f"{_names(alike)} would have no node after this update: {reason}. {outcome}"
         for reason, workloads in stranded.items()
+        for outcome, alike in _by_outcome(workloads, after).items()
     ]
     return [
         *_first(no_node),
@@ -50,21 +51,29 @@ def _no_room(seen: Workloads, evicted: Sequence[Workload], after: Future) -> Ite
     for each in seen.workloads:
         pods[each.needs] += sum(each.pods.values())
     short = shortage(pods, after.hosts)
-    if short and (affected := [each for each in evicted if each.needs in short.needs]):
-        yield f"Not all pods of {_names(affected)} would fit after this update: {short.reason}. {_outcome(affected, after)}"
+    if short:
+        affected = [each for each in evicted if each.needs in short.needs]
+        for outcome, alike in _by_outcome(affected, after).items():
+            yield f"Not all pods of {_names(alike)} would fit after this update: {short.reason}. {outcome}"
 
 
-def _outcome(workloads: Sequence[Workload], after: Future) -> str:
-    places = {where for each in workloads for where in each.pods}
-    pools = sorted(
-        {pool.name for at, pool in after.replaced.items() if at in places and pool.protect_workloads}
-    )
-    if pools:
-        return (
-            f"The rolling update of {listed(pools)} stops before it evicts such a pod, and `pulumi up` fails. Change the "
-            "workload or the node pool first, or set the pool's protectWorkloads to false."
-        )
-    return "The pods are evicted anyway, and stay Pending."
+def _by_outcome(workloads: Sequence[Workload], after: Future) -> dict[str, list[Workload]]:
+    found: dict[str, list[Workload]] = {}
+    for each in workloads:
+        found.setdefault(_outcome(each, after), []).append(each)
+    return found
+
+
+def _outcome(workload: Workload, after: Future) -> str:
+    drained = after.drained.intersection(workload.pods)
+    pools = {at: pool.name for at, pool in after.replaced.items() if at in drained and pool.protect_workloads}
+    if not (pools and workload.protected):
+        return "The pods are evicted anyway, and stay Pending."
+    others = sorted(drained - pools.keys())
+    return (
+        f"The rolling update of {listed(sorted(set(pools.values())))} stops before it evicts such a pod, and `pulumi up` "
+        "fails. Change the workload or the node pool first, or set the pool's protectWorkloads to false."
+    ) + (f" The pods in {_some(others)} are evicted anyway." if others else "")
 
 
 def _budgets(seen: Workloads, after: Future) -> Iterator[str]:

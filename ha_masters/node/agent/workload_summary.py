@@ -16,6 +16,7 @@ from urllib.parse import urlencode
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.policy_summary import POLICIES, PolicySummary
 from ha_masters.node.agent.workers.kubernetes_seen import budget_of, pod_of
+from ha_masters.node.agent.workers.local_volumes import local_claims
 from ha_masters.node.contract import base_addons, bucket_layout
 from ha_masters.node.contract.metadata import Machine
 from ha_masters.node.contract.needs import NODE_NAME, Needs, Object, Volumes
@@ -98,6 +99,8 @@ def summarize(items: Items, get: Callable[[str], Object | None]) -> Workloads:
     hosts = {host.name: host for host in map(Host.of_node, items("/api/v1/nodes"))}
     places = {name: place(h.labels.get(POOL, ""), h.labels.get(ZONE, "")) for name, h in hosts.items()}
     volumes = _volumes(items("/api/v1/persistentvolumes"))
+    local = {(each.namespace, each.name): each for each in local_claims(volumes.values(), hosts)}
+    unused = dict(local)
     budgets = defaultdict(list)
     for each in items("/apis/policy/v1/poddisruptionbudgets"):
         if (each.get("spec") or {}).get("selector") is not None and (budget := budget_of(each)).allowed < 1:
@@ -105,7 +108,7 @@ def summarize(items: Items, get: Callable[[str], Object | None]) -> Workloads:
     webhooks = _webhooks(items, get)
     policies = PolicySummary(items(POLICIES))
 
-    pods: defaultdict[tuple[str, Needs], Counter[str]] = defaultdict(Counter)
+    pods: defaultdict[tuple[str, Needs, bool], Counter[str]] = defaultdict(Counter)
     blocked: defaultdict[str, set[str]] = defaultdict(set)
     for document in items(f"/api/v1/pods?{urlencode({'fieldSelector': _UNFINISHED})}"):
         pod = pod_of(document)
@@ -124,12 +127,21 @@ def summarize(items: Items, get: Callable[[str], Object | None]) -> Workloads:
             if budget.minds(pod):
                 blocked[str(budget)].add(places[pod.node])
         if kind != "Job":
-            pods[f"{pod.namespace}/{name}", Needs.of_pod(document, volumes)][places[pod.node]] += 1
+            claims = [each for each in _claims(document) if each in local]
+            protected = pod.serves is not None or any(local[each].lasts(get) for each in claims)
+            pods[f"{pod.namespace}/{name}", Needs.of_pod(document, volumes), protected][places[pod.node]] += 1
+            for each in claims:
+                unused.pop(each, None)
+    for key, claim in unused.items():
+        if claim.lasts(get):
+            pods[f"PersistentVolumeClaim {claim}", Needs.of_volume(volumes[key]), True][
+                places[claim.node]
+            ] += 1
 
     by_place = defaultdict(list)
     for name, host in hosts.items():
         by_place[places[name]].append(host)
-    workloads = [Workload(name, needs, dict(where)) for (name, needs), where in pods.items()]
+    workloads = [Workload(name, needs, dict(where), stops) for (name, needs, stops), where in pods.items()]
     return Workloads(
         {name: _group(name, members) for name, members in by_place.items()},
         # What is most easily stranded comes first, and so is kept in a cluster with too many.
@@ -159,9 +171,17 @@ def _owner(pod: Object) -> tuple[str, str]:
     return owner["kind"], owner["name"]
 
 
+def _claims(pod: Object) -> list[tuple[str, str]]:
+    claims = (each.get("persistentVolumeClaim") for each in pod["spec"].get("volumes") or ())
+    return [(pod["metadata"]["namespace"], each.get("claimName", "")) for each in claims if each]
+
+
 def _volumes(listed: Iterable[Object]) -> Volumes:
     return {
-        (claim.get("namespace", ""), claim.get("name", "")): {"spec": {"nodeAffinity": spec["nodeAffinity"]}}
+        (claim.get("namespace", ""), claim.get("name", "")): {
+            "spec": {"nodeAffinity": spec["nodeAffinity"], "claimRef": claim},
+            "status": each["status"],
+        }
         for each in listed
         if (claim := (spec := each["spec"]).get("claimRef"))
         and spec.get("nodeAffinity")

@@ -79,6 +79,11 @@ class Needs:
             _requested(spec, "memory"),
         )
 
+    @classmethod
+    def of_volume(cls, volume: Object) -> Self:
+        """Returns what any pod needs that uses this PersistentVolume."""
+        return cls(tuple(_location(volume)), (Toleration(),))
+
 
 def amount(resources: Object | None, name: str) -> int:
     """Returns `cpu` in thousandths, or `memory` in bytes. It is 0 if it is missing or no quantity."""
@@ -105,9 +110,13 @@ def _of_volumes(pod: Object, volumes: Volumes) -> Iterable[Constraint]:
     for volume in (pod.get("spec") or {}).get("volumes") or ():
         claim = (volume.get("persistentVolumeClaim") or {}).get("claimName")
         if bound := claim and volumes.get((pod["metadata"].get("namespace", ""), claim)):
-            required = ((bound.get("spec") or {}).get("nodeAffinity") or {}).get("required")
-            if terms := _terms(required, fields=False):
-                yield Constraint("volume's location", terms)
+            yield from _location(bound)
+
+
+def _location(volume: Object) -> Iterable[Constraint]:
+    required = ((volume.get("spec") or {}).get("nodeAffinity") or {}).get("required")
+    if terms := _terms(required, fields=False):
+        yield Constraint("volume's location", terms)
 
 
 def _terms(selector: Object | None, *, fields: bool) -> tuple[tuple[Requirement, ...], ...]:

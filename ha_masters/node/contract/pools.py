@@ -23,6 +23,7 @@ from __future__ import annotations
 import hashlib
 import re
 from dataclasses import dataclass, replace
+from functools import lru_cache
 from typing import Any, Final, Self
 
 from ha_masters.node.contract.fields import Fields, FormatError, check_distinct, check_name, decode, encode
@@ -70,6 +71,7 @@ def same_template(one: str, other: str) -> bool:
     return _content(one) == _content(other)
 
 
+@lru_cache(maxsize=256)
 def _content(reference: str) -> str:
     found = re.fullmatch(rf"(.*-[0-9a-f]{{{CONTENT_DIGITS}}})-[0-9a-f]{{4}}", reference)
     return (found[1] if found else reference)[max(0, reference.find("projects/")) :]

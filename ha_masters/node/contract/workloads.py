@@ -34,11 +34,14 @@ class NodeGroup:
 
 @dataclass(frozen=True, slots=True)
 class Workload:
-    """The running pods of one owner that have equal needs. `name` is `namespace/name`; `pods` counts them by place."""
+    """The running pods of one owner that have equal needs. `name` is `namespace/name`; `pods` counts them by place.
+    `protected`: a rollout stops if they have no other node. A local volume that no pod uses has an entry too.
+    """
 
     name: str
     needs: Needs
     pods: Mapping[str, int]
+    protected: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +109,7 @@ class Workloads:
             "omitted": self.omitted,
             "nodes": {name: _of_group(group) for name, group in self.nodes.items()},
             "needs": [[n.constraints, n.tolerations, n.cpu_millis, n.memory_bytes] for n in needs],
-            "workloads": [[each.name, needs[each.needs], each.pods] for each in self.workloads],
+            "workloads": [[w.name, needs[w.needs], w.pods, w.protected] for w in self.workloads],
             "budgets": [[each.name, each.places] for each in self.budgets],
             "webhooks": [[each.name, each.workloads, each.places, each.nodes] for each in self.webhooks],
             "policies": [[p.name, p.directions, p.pods, p.workloads, p.webhooks] for p in self.policies],
@@ -121,7 +124,7 @@ class Workloads:
             needs = [_needs(*each[:4]) for each in said["needs"]]
             return cls(
                 {name: _group(name, each) for name, each in said["nodes"].items()},
-                tuple(Workload(name, needs[at], dict(pods)) for name, at, pods, *_ in said["workloads"]),
+                tuple(Workload(e[0], needs[e[1]], dict(e[2]), all(e[3:4])) for e in said["workloads"]),
                 tuple(Budget(name, tuple(places)) for name, places, *_ in said["budgets"]),
                 tuple(Webhook(e[0], tuple(e[1]), tuple(e[2]), int(e[3])) for e in said["webhooks"]),
                 int(said["omitted"]),

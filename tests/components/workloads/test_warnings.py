@@ -9,6 +9,7 @@ import pytest
 
 from ha_masters.checks.workloads.program import warnings
 from ha_masters.config import parse
+from ha_masters.node.agent.workers.kubernetes_seen import pod_of
 from tests.edits.table import PROJECT, REGION, living, merged, raw, stood
 from tests.node.agent.api_objects import budget, master, pod, summary, volume, webhook, worker
 
@@ -94,6 +95,41 @@ def test_a_removed_zone_names_the_workload_whose_volume_is_there():
         "default/db would have no node after this update: no node matches its volume's location "
         f"(topology.gke.io/zone={B}). The pods are evicted anyway, and stay Pending."
     ]
+
+
+PINNED = {"nodeSelector": {"kubernetes.io/hostname": "b1"}}
+BARE, UNREADY = pod("x", "b1", **PINNED), pod("x", "b1", kind="StatefulSet", **PINNED) | {"status": {}}
+del BARE["metadata"]["ownerReferences"]
+
+
+@pytest.mark.parametrize(
+    ("the_pod", "stops"),
+    [
+        pytest.param(UNREADY, True, id="unready"),
+        pytest.param(pod("x", "b1", kind="Queue", **PINNED), True, id="an operator's"),
+        pytest.param(BARE, False, id="no controller"),
+        pytest.param(pod("x", "b1", priority=-10, **PINNED), False, id="negative priority"),
+        pytest.param(pod("x", "b1", kind="Workflow", restartPolicy="Never", **PINNED), False, id="workflow"),
+    ],
+)
+def test_a_stop_is_promised_only_for_pods_that_the_masters_protect(the_pod, stops):
+    [warning] = [
+        each for each in warned(WEB, pods=[the_pod, pod("y", "b1", **PINNED)]) if "default/x" in each
+    ]
+    assert ("stops before it evicts" in warning, "evicted anyway" in warning) == (stops, not stops)
+    assert (pod_of(the_pod).serves is not None) is stops
+
+
+def test_no_stop_is_promised_for_the_pods_of_a_removed_zone():
+    [warning] = warned({**TAINTED, "zones": [B]}, pods=SHOP)
+    assert "stops before it evicts" in warning
+    assert warning.endswith(f"The pods in web/{C} are evicted anyway.")
+
+
+def test_a_local_volume_without_a_pod_is_named():
+    [warning] = warned(WEB, persistentvolumes=[volume("data", "b1", "kubernetes.io/hostname")])
+    assert warning.startswith("PersistentVolumeClaim default/data would have no node")
+    assert "The rolling update of web stops" in warning
 
 
 def test_only_budgets_that_block_a_drained_node_are_named():

@@ -37,8 +37,8 @@ def pod(owner, node, *, kind="ReplicaSet", namespace="default", cpu="100m", **sp
     }
 
 
-def volume(claim, zone):
-    term = {"matchExpressions": [{"key": "topology.gke.io/zone", "operator": "In", "values": [zone]}]}
+def volume(claim, where, key="topology.gke.io/zone"):
+    term = {"matchExpressions": [{"key": key, "operator": "In", "values": [where]}]}
     return {
         "spec": {
             "claimRef": {"namespace": "default", "name": claim},

@@ -31,6 +31,10 @@ CORDONED: Final = "SchedulingDisabled"
 NAME: Final = re.compile(r"[a-z0-9][-a-z0-9.]{0,252}")
 """The API doesn't validate a pod's references to its owner or its claims. Only names like this are looked up."""
 
+COUNTING: Final = {"ReplicaSet": "apps/v1", "StatefulSet": "apps/v1", "ReplicationController": "v1"}
+"""Kinds of controllers whose status counts their ready pods. Operators may have kinds of the same name."""
+
+_API_VERSION: Final = re.compile(rf"({NAME.pattern}/)?[a-z0-9]{{1,63}}")
 _OVER = ("Succeeded", "Failed")
 _OF_DISKS: Final = frozenset({"persistentVolumeClaim", "ephemeral"})
 """Types of volumes that may need a disk."""
@@ -101,7 +105,9 @@ def _workload(metadata: Object, owner: Object) -> Workload | None:
     """A Deployment names its ReplicaSets after itself and the hash in the pods' label."""
     name, digest = str(owner.get("name", "")), (metadata.get("labels") or {}).get("pod-template-hash")
     known_as = name.removesuffix(f"-{digest}") if digest else name
-    found = Workload(str(metadata.get("namespace", "")), str(owner.get("kind", ""))[:63], name, known_as)
+    kind, version = str(owner.get("kind", ""))[:63], str(owner.get("apiVersion", ""))
+    own = version != COUNTING.get(kind) and _API_VERSION.fullmatch(version)
+    found = Workload(str(metadata.get("namespace", "")), kind, name, known_as, version if own else "")
     return found if NAME.fullmatch(name) else None
 
 

@@ -17,7 +17,14 @@ from typing import Final
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.kubernetes.local_apiserver import LocalHost
 from ha_masters.node.agent.workers.kubernetes_seen import CORDONED_BEFORE, DRAINING, EXCLUDED, node_of
-from ha_masters.node.agent.workers.pool_reader import BUDGETS, NODE_PAGE, NODES, PoolReader, with_all_hosts
+from ha_masters.node.agent.workers.pool_reader import (
+    BUDGETS,
+    NODE_PAGE,
+    NODES,
+    PoolReader,
+    with_all_hosts,
+    with_held_workloads,
+)
 from ha_masters.node.agent.workers.underway import PATIENCE_SECONDS, Underway
 from ha_masters.node.contract import cloud_controller
 from ha_masters.node.contract.metadata import Machine
@@ -138,7 +145,7 @@ class PoolKeeper:
         seen = self._reader.look(asked, client, now, wall)
         plan = plan_pools(asked, seen, wall)
         if plan.ledger.stranded:
-            seen = with_all_hosts(seen, client)
+            seen = with_held_workloads(with_all_hosts(seen, client), plan.ledger, client)
             plan = plan_pools(asked, seen, wall)
         return seen, plan
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 from urllib.parse import quote
@@ -11,8 +11,9 @@ from urllib.parse import quote
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.workers import workloads_seen
 from ha_masters.node.agent.workers.kubernetes_seen import NAME, budget_of, node_of, node_of_row, pod_of
+from ha_masters.node.agent.workers.local_volumes import local_claims
 from ha_masters.node.agent.workers.underway import Underway
-from ha_masters.node.contract import metadata, node_labels
+from ha_masters.node.contract import machine_size, metadata, node_labels
 from ha_masters.node.contract.placement import Host, Needs, Taint
 from ha_masters.node.contract.pools import Pools
 from ha_masters.node.host.managed_groups import ManagedGroup, ManagedGroups
@@ -21,8 +22,10 @@ from ha_masters.node.host.web import WebError
 from ha_masters.node.planner.pools.ledger import Ledger
 from ha_masters.node.planner.pools.reads import to_read, workloads_to_read
 from ha_masters.node.planner.pools.seen import Group, Machine, Node, Pod, Seen
+from ha_masters.node.planner.pools.stops import to_count
 
 NODES: Final = "/api/v1/nodes"
+VOLUMES: Final = "/api/v1/persistentvolumes"
 BUDGETS: Final = "/apis/policy/v1/poddisruptionbudgets"
 CONFIG_MAPS: Final = "/api/v1/namespaces/kube-system/configmaps"
 LEDGER, LEDGER_KEY = "ha-masters-pools", "ledger.json"
@@ -62,6 +65,7 @@ class PoolReader:
             pods=tuple(self._pods(reads.pods, client, with_needs=bool(reads.templates))),
             listed=reads.pods,
             templates=self._read_templates(reads.templates, now),
+            claims=_claims(reads.claims, client),
         )
         # After the pods, so that no controller's count is older than the news that its pod is gone.
         return replace(seen, workloads=workloads_seen.read(workloads_to_read(asked, seen, wall), client))
@@ -120,6 +124,19 @@ def with_all_hosts(seen: Seen, client: ApiserverClient) -> Seen:
     return _with_hosts(seen, client.items(NODES, page=NODE_PAGE))
 
 
+def with_held_workloads(seen: Seen, ledger: Ledger, client: ApiserverClient) -> Seen:
+    counted = workloads_seen.count(to_count(ledger.held, seen), client)
+    return replace(seen, workloads={**counted, **seen.workloads})
+
+
+def _claims(machines: Collection[str], client: ApiserverClient) -> dict[str, str]:
+    found: dict[str, str] = {}
+    for claim in local_claims(client.items(VOLUMES) if machines else (), machines):
+        if claim.node not in found and claim.lasts(client.get):
+            found[claim.node] = str(claim)
+    return found
+
+
 def _with_hosts(seen: Seen, documents: Iterable[Object]) -> Seen:
     nodes = dict(seen.nodes)
     for host in map(Host.of_node, documents):
@@ -147,18 +164,23 @@ def _volumes(pod: Object, client: ApiserverClient) -> dict[tuple[str, str], Obje
         if NAME.fullmatch(claim := (volume.get("persistentVolumeClaim") or {}).get("claimName", "")):
             path = f"/api/v1/namespaces/{namespace}/persistentvolumeclaims/{claim}"
             name = ((client.get(path) or {}).get("spec") or {}).get("volumeName", "")
-            if bound := NAME.fullmatch(name) and client.get(f"/api/v1/persistentvolumes/{name}"):
+            if bound := NAME.fullmatch(name) and client.get(f"{VOLUMES}/{name}"):
                 found[namespace, claim] = bound
     return found
 
 
 def _host(properties: Mapping[str, Any]) -> Host:
-    """Converts a template. It may be of another release, so only its labels and taints are parsed."""
+    """Converts a template. It may be of another release, so only its labels, taints and machine type are parsed."""
     attributes = {each["key"]: each["value"] for each in properties["metadata"]["items"]}
     config = json.loads(attributes[metadata.WORKER_CONFIG])
-    labels = {**config["labels"], node_labels.INSTANCE_TYPE: properties["machineType"].rpartition("/")[2]}
+    machine_type = properties["machineType"].rpartition("/")[2]
+    cpus, memory_mb = machine_size.at_most(machine_type)
     return Host(
-        "", labels, tuple(Taint(each["key"], each["value"], each["effect"]) for each in config["taints"])
+        "",
+        {**config["labels"], node_labels.INSTANCE_TYPE: machine_type},
+        tuple(Taint(each["key"], each["value"], each["effect"]) for each in config["taints"]),
+        cpus and cpus * 1000,
+        memory_mb and memory_mb * 2**20,
     )
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 from itertools import islice
 from typing import Final
 from urllib.parse import urlencode
@@ -10,6 +11,7 @@ from urllib.parse import urlencode
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.workers.kubernetes_seen import pod_of
 from ha_masters.node.host.rest import Object
+from ha_masters.node.host.web import WebError
 from ha_masters.node.planner.pools.ledger import Workload
 from ha_masters.node.planner.pools.seen import Replicas
 
@@ -18,7 +20,7 @@ PATHS: Final = {
     "StatefulSet": "/apis/apps/v1/namespaces/{}/statefulsets/{}",
     "ReplicationController": "/api/v1/namespaces/{}/replicationcontrollers/{}",
 }
-"""Controllers that count their ready pods. The pods of others aren't awaited."""
+"""Controllers that count their ready pods. Those of others are counted here."""
 
 MOST_PODS: Final = 100
 """Pods that are searched for a reason, in each phase."""
@@ -26,13 +28,12 @@ MOST_PODS: Final = 100
 
 def read(workloads: Mapping[Workload, bool], client: ApiserverClient) -> dict[Workload, Replicas]:
     """`workloads` says of each whether it is overdue. The first of those that lacks pods gets a reason."""
-    found: dict[Workload, Replicas] = {}
+    found = count([each for each in workloads if not _path(each)], client)
     explained = False
-    for workload in sorted(workloads):
-        path = PATHS.get(workload.kind, "").format(workload.namespace, workload.name)
-        document = (client.get(path) if path else None) or {}
+    for workload in sorted(workloads.keys() - found.keys()):
+        document = client.get(_path(workload)) or {}
         spec, status = document.get("spec") or {}, document.get("status") or {}
-        wanted, ready = int(spec.get("replicas") or 0), int(status.get("readyReplicas") or 0)
+        wanted, ready = _replicas(document), int(status.get("readyReplicas") or 0)
         reason = ""
         if workloads[workload] and ready < wanted and not explained:
             reason, explained = _refused(status) or _of_pods(workload, spec, client), True
@@ -40,6 +41,57 @@ def read(workloads: Mapping[Workload, bool], client: ApiserverClient) -> dict[Wo
             wanted, ready, _coupled((spec.get("template") or {}).get("spec") or {}), reason
         )
     return found
+
+
+def count(workloads: Collection[Workload], client: ApiserverClient) -> dict[Workload, Replicas]:
+    """Counts the pods themselves, which needs no controller's status. Pods can't be selected by their controller, so this
+    lists each namespace.
+    """
+    found = dict.fromkeys(workloads, Replicas(exact=False))
+    for namespace in sorted({each.namespace for each in workloads}):
+        for document in client.items(f"/api/v1/namespaces/{namespace}/pods", page=MOST_PODS):
+            pod = pod_of(document)
+            if pod.serves and not pod.ending and (before := found.get(pod.serves)):
+                reason = (
+                    "" if pod.ready else f"pod {pod.name} {_unready(document.get('status') or {}, pod.node)}"
+                )
+                found[pod.serves] = Replicas(
+                    before.wanted + 1,
+                    before.ready + pod.ready,
+                    before.coupled or _coupled(document["spec"]),
+                    before.reason or reason,
+                    exact=False,
+                )
+    for workload, counted in found.items():
+        if (wanted := _wanted(workload, counted.wanted, client)) is not None:
+            found[workload] = replace(counted, wanted=wanted, exact=True)
+    return found
+
+
+def _path(workload: Workload) -> str:
+    path = "" if workload.api_version else PATHS.get(workload.kind, "")
+    return path.format(workload.namespace, workload.name)
+
+
+def _wanted(workload: Workload, pods: int, client: ApiserverClient) -> int | None:
+    """Returns the controller's number of replicas: 0 if it is deleted, and None if it has no scale subresource."""
+    if path := _path(workload):
+        return _replicas(client.get(path))
+    named = {"name": workload.name, "namespace": workload.namespace}
+    try:
+        path = client.path(
+            {"apiVersion": workload.api_version or "v1", "kind": workload.kind, "metadata": named}
+        )
+        scale = client.get(f"{path}/scale")
+        return _replicas(scale) if scale or not client.get(path) else None
+    except KeyError:  # The API doesn't serve the kind, or no longer does.
+        return None if pods else 0
+    except WebError:  # Its conversion webhook may be among the evicted pods.
+        return None
+
+
+def _replicas(document: Object | None) -> int:
+    return int(((document or {}).get("spec") or {}).get("replicas") or 0)
 
 
 def _coupled(pod: Object) -> bool:

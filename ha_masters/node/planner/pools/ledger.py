@@ -8,18 +8,24 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import NamedTuple, Self
+from typing import Final, NamedTuple, Self
 
 from ha_masters.node.contract.fields import Reported, canonical
 
+_ID: Final = 4
+"""Fields of a workload in its `id`. Agents of 0.3.0 forget an entry with another number."""
+
 
 class Workload(NamedTuple):
-    """The controller of a pod. `known_as` is the name that users know: that of the Deployment, for a ReplicaSet."""
+    """The controller of a pod. `known_as` is the name that users know: that of the Deployment, for a ReplicaSet.
+    `api_version` is empty for Kubernetes' own kinds that count their ready pods.
+    """
 
     namespace: str
     kind: str
     name: str
     known_as: str
+    api_version: str = ""
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.known_as}"
@@ -51,6 +57,9 @@ class Ledger:
     - `outages`: the same for single pools and zones, by `pool NAME` or `zone NAME`.
     - `replaced`: repaired machines whose successor hasn't been Ready yet, each with the machines that its group had when the
       repair began. Every other machine of that group is a successor.
+    - `held`: workloads that have no other node, by their node, with the number of pods that they want.
+    - `vacated`: groups that have lost a node to a rollout, and don't have their size again yet.
+    - `observed`: when `unready` was last confirmed.
     """
 
     waits: Mapping[str, Wait] = field(default_factory=dict)
@@ -61,6 +70,9 @@ class Ledger:
     outage: int = 0
     outages: Mapping[str, int] = field(default_factory=dict)
     replaced: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    held: Mapping[str, Mapping[Workload, int]] = field(default_factory=dict)
+    vacated: tuple[str, ...] = ()
+    observed: int = 0
 
     def to_json(self) -> str:
         waits = [
@@ -69,7 +81,7 @@ class Ledger:
                 "group": wait.group,
                 "template": wait.template,
                 "since": wait.since,
-                "workloads": [{"id": list(each), "ready": ready} for each, ready in wait.ready.items()],
+                "workloads": _of_counts(wait.ready),
             }
             for node, wait in self.waits.items()
         ]
@@ -83,6 +95,9 @@ class Ledger:
                 "outage": self.outage,
                 "outages": [{"name": name, "since": since} for name, since in self.outages.items()],
                 "replaced": [{"name": name, "group": group} for name, group in self.replaced.items()],
+                "held": [{"node": node, "workloads": _of_counts(each)} for node, each in self.held.items()],
+                "vacated": self.vacated,
+                "observed": self.observed,
             }
         )
 
@@ -101,6 +116,9 @@ class Ledger:
             said.number("outage"),
             _times(said, "outages"),
             {each.text("name"): each.texts("group") for each in said.objects("replaced")},
+            {each.text("node"): _counts(each) for each in said.objects("held")},
+            said.texts("vacated"),
+            said.number("observed"),
         )
 
 
@@ -109,9 +127,16 @@ def _times(said: Reported, key: str) -> dict[str, int]:
 
 
 def _wait(said: Reported) -> Wait:
-    ready = {
-        Workload(*each.texts("id")): each.number("ready")
+    return Wait(said.text("group"), said.text("template"), said.number("since"), _counts(said))
+
+
+def _of_counts(counts: Mapping[Workload, int]) -> list[dict[str, object]]:
+    return [{"id": each[:_ID], "apiVersion": each.api_version, "ready": n} for each, n in counts.items()]
+
+
+def _counts(said: Reported) -> dict[Workload, int]:
+    return {
+        Workload._make((*each.texts("id"), each.text("apiVersion"))): each.number("ready")
         for each in said.objects("workloads")
-        if len(each.texts("id")) == len(Workload._fields)
+        if len(each.texts("id")) == _ID
     }
-    return Wait(said.text("group"), said.text("template"), said.number("since"), ready)

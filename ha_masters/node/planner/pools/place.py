@@ -85,7 +85,14 @@ class Place:
 
     def protected(self, machine: Machine) -> bool:
         """Returns whether the machine is replaced, and its workloads must run elsewhere afterwards."""
-        return self.protects and machine.template not in self._fitting and not self.broken(machine)
+        return self.protects and self.outdated(machine) and not self.broken(machine)
+
+    def outdated(self, machine: Machine) -> bool:
+        return machine.template not in self._fitting
+
+    def keeps_data(self, machine: Machine) -> bool:
+        """Returns whether the machine has a local volume that neither a rollout nor a repair may delete."""
+        return self.protects and machine.name in self.seen.claims
 
     def abandoned(self, wait: Wait) -> bool:
         """Returns whether the wait belongs to a rollout that has been reverted or changed since."""
@@ -102,7 +109,8 @@ class Place:
     @cached_property
     def ranked(self) -> list[Machine]:
         """All machines in the order in which they would go: a broken one, old ones, then current ones. Among the latter two,
-        those that are being drained come first, then suspects, those that aren't usable, and those with the fewest pods.
+        those that are being drained come first, then suspects, those without local volumes, those that aren't usable, and
+        those with the fewest pods.
         """
         old = [each for each in self.old if not self.broken(each)]
         return [*filter(self.broken, self.live), *self._sorted(old), *self._sorted(self.current)]
@@ -110,10 +118,11 @@ class Place:
     def _sorted(self, machines: Iterable[Machine]) -> list[Machine]:
         return sorted(machines, key=self._order)
 
-    def _order(self, machine: Machine) -> tuple[bool, bool, bool, bool, int, str]:
+    def _order(self, machine: Machine) -> tuple[bool, bool, bool, bool, bool, int, str]:
         return (
             not self.draining(machine),
             not self.suspect(machine),
+            machine.name in self.seen.claims,
             self.usable(machine),
             not self.seen.knows_pods(machine.name),
             sum(not pod.kept for pod in self.seen.on(machine.name)),
@@ -137,8 +146,8 @@ class Place:
 
     @property
     def short(self) -> bool:
-        """Whether fewer machines are usable than the pool allows."""
-        return self.usables < self.zone.size - self.pool.max_unavailable
+        """Whether fewer machines are usable than the zone's size."""
+        return self.usables < self.zone.size
 
     @property
     def no_capacity(self) -> str:
@@ -184,4 +193,14 @@ def places_of(asked: Pools, seen: Seen) -> list[Place]:
         for pool in asked.pools
         for zone in pool.zones
         if zone.group in seen.groups and zone.group not in seen.unseen
+    ]
+
+
+def unknown_places(asked: Pools, seen: Seen) -> list[Place]:
+    """Returns the other zones, without machines: they will get nodes, but none of theirs can be counted on now."""
+    return [
+        Place(pool, zone, Group(pool.template), seen)
+        for pool in asked.pools
+        for zone in pool.zones
+        if zone.group not in seen.groups or zone.group in seen.unseen
     ]

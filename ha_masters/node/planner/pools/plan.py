@@ -19,13 +19,13 @@ from ha_masters.node.contract.pools import Pools, same_template
 from ha_masters.node.planner.pools import recovery, views
 from ha_masters.node.planner.pools.drain import Drained, Waits, drain
 from ha_masters.node.planner.pools.ledger import Ledger, Wait
-from ha_masters.node.planner.pools.place import Place, places_of
+from ha_masters.node.planner.pools.place import Place, places_of, unknown_places
 from ha_masters.node.planner.pools.reads import to_read
 from ha_masters.node.planner.pools.repair import forced, next_repairs
 from ha_masters.node.planner.pools.seen import Machine, Seen
 from ha_masters.node.planner.pools.starts import Starts
 from ha_masters.node.planner.pools.steps import Cordon, Delete, Evict, Grow, Plan, Step, Uncordon
-from ha_masters.node.planner.pools.stranded import stranded
+from ha_masters.node.planner.pools.stops import next_stops
 from ha_masters.node.planner.pools.views import Intent
 
 REPEATED = 3
@@ -78,7 +78,9 @@ def nodes_that_leave(asked: Pools, seen: Seen) -> frozenset[str]:
 def _after(asked: Pools, waits: Mapping[str, Wait], steps: list[Step], now: float) -> dict[str, Wait]:
     """An eviction restarts the deadline of its node's wait, and a new drain ends the wait of an abandoned one."""
     evicted = {
-        step.node for step in steps if isinstance(step, Evict) and any(pod.serves for pod in step.pods)
+        step.node
+        for step in steps
+        if isinstance(step, Evict) and any(pod.serves and pod.healthy for pod in step.pods)
     }
     begun = {step.node for step in steps if isinstance(step, Cordon)}
     return {
@@ -94,16 +96,20 @@ class _Round:
     def __init__(self, asked: Pools, places: list[Place], seen: Seen, ledger: Ledger, now: float) -> None:
         self._now = now
         self._spent: Counter[str] = Counter()
-        self._stranded = stranded(places, seen)
+        stops = next_stops([*places, *unknown_places(asked, seen)], seen)
+        self._stranded, self._kept = stops.reasons, stops.nodes
+        waits = recovery.next_waits(places, seen, now)
+        self._awaited = {each.zone.group: recovery.awaited(each, waits, now) for each in places}
+        overdue = {node for zone in self._awaited.values() for node, each in zone.items() if each.overdue}
+        self._starts = Starts(asked, places, seen, waits, overdue)
         templates = [pool.template for pool in asked.pools if pool.name in self._stranded]
         self.ledger = replace(
             ledger,
-            waits=recovery.next_waits(places, seen, now),
+            waits=waits,
             stranded={each: ledger.stranded.get(each, int(now)) for each in templates},
+            held=stops.held,
+            vacated=self._starts.vacated,
         )
-        self._awaited = {each.zone.group: recovery.awaited(each, self.ledger.waits, now) for each in places}
-        overdue = {node for zone in self._awaited.values() for node, each in zone.items() if each.overdue}
-        self._starts = Starts(asked, places, seen, self.ledger.waits, overdue)
 
     def next(self, place: Place) -> Intent:
         if staying := self._staying(place):
@@ -115,7 +121,8 @@ class _Round:
         if grown := _grow(place, self._now):
             return Intent((grown,))
         for machine in place.leaving:
-            if machine.name not in place.seen.nodes:  # It hasn't joined, or its Node is deleted.
+            # It hasn't joined, or its Node is deleted.
+            if machine.name not in place.seen.nodes and machine.name not in self._kept:
                 return Intent((Delete(place.zone.zone, place.zone.group, machine.name),))
         start = self._starts.of(place, stranded=place.pool.name in self._stranded)
         drains = [self._leave(place, machine) for machine in (*place.drains, *start.machines)]
@@ -134,15 +141,15 @@ class _Round:
         )
 
     def _staying(self, place: Place) -> tuple[Step, ...]:
-        """Ends the drains of nodes that stay after all. If the change was replaced by another one while workloads were
-        awaited, the node goes back into service until they have recovered.
+        """Ends the drains of nodes that stay after all, or for which the rollout stops. If the change was replaced by
+        another one while workloads were awaited, the node goes back into service until they have recovered.
         """
         waits = self.ledger.waits
         going = {
             each.name
             for each in place.drains
             if each.name not in waits or not place.abandoned(waits[each.name])
-        }
+        }.difference(self._kept)
         nodes = [
             place.seen.nodes[each.name]
             for each in place.live

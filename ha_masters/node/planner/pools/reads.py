@@ -27,17 +27,21 @@ MOST_WORKLOADS: Final = 40
 
 @dataclass(frozen=True)
 class Reads:
-    """`pods`: nodes whose pods are needed. `hosts`: nodes that are needed whole. `templates`: references to templates."""
+    """`pods`: nodes whose pods are needed. `hosts`: nodes that are needed whole. `templates`: references to templates.
+    `claims`: machines whose local volumes are needed.
+    """
 
     pods: frozenset[str]
     hosts: frozenset[str] = frozenset()
     templates: frozenset[str] = frozenset()
+    claims: frozenset[str] = frozenset()
 
 
 def to_read(asked: Pools, seen: Seen) -> Reads:
     """`seen` has no pods yet."""
     places = places_of(asked, seen)
     pods = {machine.name for place in places for machine in place.live if place.draining(machine)}
+    pods.update(seen.ledger.held.keys() & seen.nodes.keys())
     starting = [place for place in places if _may_start(place)]
     for place in starting:
         joined = (each.name for each in place.ranked if each.name in seen.nodes and not place.draining(each))
@@ -45,15 +49,21 @@ def to_read(asked: Pools, seen: Seen) -> Reads:
             CANDIDATES if len(seen.nodes) <= SMALL else min(CANDIDATES, place.at_once - len(place.drains) + 1)
         )
         pods.update(islice(joined, max(2, many // len(starting))))
-    if not any(place.protects and place.old for place in starting):
-        return Reads(frozenset(pods))
+    claims = frozenset(
+        machine.name
+        for place in places
+        for machine in (place.live if place.protects else ())
+        if machine.name in pods or not place.ready(machine)
+    )
+    if not any(place.protects and each.name in pods for place in places for each in place.old):
+        return Reads(frozenset(pods), claims=claims)
     hosts: set[str] = set()
     for pool in asked.pools:
         ready = (each.name for at in places if at.pool is pool for each in at.current if at.usable(each))
         hosts.update(islice(ready, SAMPLES))
-    templates = {place.pool.template for place in places if place.zone.ceiling}
+    templates = {pool.template for pool in asked.pools if any(zone.ceiling for zone in pool.zones)}
     templates.update(machine.template for place in places for machine in place.old)
-    return Reads(frozenset(pods), frozenset(hosts), frozenset(templates))
+    return Reads(frozenset(pods), frozenset(hosts), frozenset(templates), claims)
 
 
 def _may_start(place: Place) -> bool:
@@ -73,7 +83,7 @@ def workloads_to_read(asked: Pools, seen: Seen, now: float) -> dict[Workload, bo
     for pod in seen.pods:
         node = seen.nodes.get(pod.node)
         drained = node is not None and node.draining_since is not None
-        if drained and pod.serves and any(zone.has(pod.node) for zone in protecting):
+        if drained and pod.serves and pod.healthy and any(zone.has(pod.node) for zone in protecting):
             found[pod.serves] = False
     for name, wait in seen.ledger.waits.items():
         ending = {pod.workload for pod in seen.on(name) if pod.ending}  # These can't have recovered yet.

@@ -51,7 +51,9 @@ def next_waits(places: Sequence[Place], seen: Seen, now: float) -> dict[str, Wai
             if place.abandoned(wait) and not any(each.old for each in pool):
                 continue  # The revert is complete.
             if node not in draining or seen.knows_pods(node):
-                wait = _observed(wait, remaining(draining[node], seen) if node in draining else [], seen, now)
+                pods = remaining(draining[node], seen) if node in draining else []
+                others = [each for name, each in {**seen.ledger.waits, **waits}.items() if name != node]
+                wait = _observed(wait, pods, _taken(others, places), seen, now)
             suspects = place.abandoned(wait) and any(at.suspect(each) for at in pool for each in at.old)
             if now - wait.since >= RENEW_SECONDS and (suspects or place.changing):
                 wait = replace(wait, since=int(now))
@@ -60,7 +62,13 @@ def next_waits(places: Sequence[Place], seen: Seen, now: float) -> dict[str, Wai
     return waits
 
 
-def _observed(wait: Wait, pods: list[Pod], seen: Seen, now: float) -> Wait:
+def _taken(waits: Sequence[Wait], places: Sequence[Place]) -> set[Workload]:
+    """Returns the workloads of these waits. One without a budget is awaited for one node at a time."""
+    current = (wait for wait in waits if not all(place.abandoned(wait) for place in places))
+    return {workload for wait in current for workload in wait.ready}
+
+
+def _observed(wait: Wait, pods: list[Pod], taken: set[Workload], seen: Seen, now: float) -> Wait:
     here = {pod.workload for pod in pods}
     settled = now - wait.since >= SETTLE_SECONDS
     ready = {
@@ -69,14 +77,15 @@ def _observed(wait: Wait, pods: list[Pod], seen: Seen, now: float) -> Wait:
         if workload in here or not (settled and _recovered(seen.workloads.get(workload), before))
     }
     for pod in pods:
-        if pod.serves and pod.serves in seen.workloads:
-            ready.setdefault(pod.serves, seen.workloads[pod.serves].ready)
+        if (workload := pod.serves) is None or not pod.healthy or workload not in seen.workloads:
+            continue
+        if workload in ready or workload not in taken or seen.covering(pod):
+            ready[workload] = max(ready.get(workload, 0), seen.workloads[workload].ready)
     return replace(wait, ready=ready)
 
 
 def _recovered(replicas: Replicas | None, before: int) -> bool:
-    """A workload that was scaled down or deleted meanwhile needs no more pods than it wants now."""
-    return replicas is not None and replicas.ready >= min(before, replicas.wanted)
+    return replicas is not None and replicas.recovered(before)
 
 
 def deferred(place: Place, machine: Machine) -> set[str]:
@@ -92,14 +101,12 @@ def deferred(place: Place, machine: Machine) -> set[str]:
     taken: dict[Workload, int] = {}
     found = set()
     for pod in sorted(pods, key=str):
-        if (workload := pod.serves) is None:
+        if (workload := pod.serves) is None or not pod.healthy:
             continue
         replicas = seen.workloads.get(workload)
         if wait is None or workload not in wait.ready or replicas is None:
             found.add(str(pod))
-        elif (
-            min(wait.ready[workload], replicas.wanted) > 1 and place.replaced and _moves_alone(pod, replicas)
-        ):
+        elif replicas.needed(wait.ready[workload]) > 1 and place.replaced and _moves_alone(pod, replicas):
             taken[workload] = taken.get(workload, 0) + 1
             if not seen.covering(pod) and (workload in ending or taken[workload] >= replicas.ready):
                 found.add(str(pod))
@@ -142,7 +149,7 @@ def _awaited(node: str, wait: Wait, place: Place, now: float) -> Awaited:
     first = next((each for each in missing if known[each].reason), missing[0])
     replicas, others = known[first], [each for each in missing if each != first]
     return Awaited(
-        f"{first} has {replicas.ready} of {min(wait.ready[first], replicas.wanted)} pods ready after the drain of {node}"
+        f"{first} has {replicas.ready} of {replicas.needed(wait.ready[first])} pods ready after the drain of {node}"
         + (f": {replicas.reason}" if replicas.reason else "")
         + (f" (also {some(others)})" if others else ""),
         overdue=True,

@@ -3,6 +3,8 @@
 Many unready nodes at once, in the cluster, a pool or a zone, point to a common cause. New machines wouldn't help, and
 deleting the old ones would end pods that still run. So nothing is repaired there, nor for `repairAfter` afterwards, while
 nodes come back. A fault may also spread slowly, so a pool loses no second node before the first one's successor is Ready.
+
+Only time that was observed counts: after an outage of the API or a restore, every node gets `repairAfter` anew.
 """
 
 from __future__ import annotations
@@ -28,6 +30,9 @@ BOOT_SECONDS: Final = 180
 
 RENEW_SECONDS: Final = 30
 
+GAP_SECONDS: Final = 120
+"""If the ledger's unready machines haven't been confirmed for longer, they may have been Ready in between."""
+
 _CLUSTER: Final = "cluster"
 
 
@@ -35,10 +40,13 @@ def next_repairs(places: Sequence[Place], seen: Seen, now: float) -> Ledger:
     """Returns the ledger with this round's unready machines, and with the one that is repaired."""
     before, time = seen.ledger, int(now)
     unready = [(at, each) for at in places for each in at.live if not each.problem and not at.ready(each)]
-    since = {name: when for name, when in before.unready.items() if _group(name) in seen.unseen}
+    known = before.unready if abs(now - before.observed) <= GAP_SECONDS else {}
+    since = {
+        name: when for name, when in known.items() if _group(name) in seen.unseen and not _ready(name, seen)
+    }
     lasting = Counter({_CLUSTER: len(since)})
     for place, machine in unready:
-        since[machine.name] = before.unready.get(machine.name, time)
+        since[machine.name] = known.get(machine.name, time)
         if now - since[machine.name] >= _boot_seconds(place):
             lasting.update(_scopes(place))
     many = {scope for scope, count in lasting.items() if count > max(1, MANY_SHARE * _workers(places, scope))}
@@ -52,12 +60,14 @@ def next_repairs(places: Sequence[Place], seen: Seen, now: float) -> Ledger:
         outages={scope: when for scope, when in outages.items() if scope != _CLUSTER},
         replaced={name: group for name, group in before.replaced.items() if _awaited(name, places, seen)},
         repairing="",
+        observed=time if since and abs(now - before.observed) >= RENEW_SECONDS else before.observed,
     )
     due = {
         machine.name: place
         for place, machine in unready
         if _repairs(place)
         and machine.runs
+        and not place.keeps_data(machine)
         and now - since[machine.name] >= place.pool.repair_after_seconds
         and many.isdisjoint(_scopes(place))
     }
@@ -84,6 +94,8 @@ def no_repair(place: Place, places: Sequence[Place], ledger: Ledger, now: float,
         return "repairAfter is off"
     if place.between:
         return "the last update was interrupted"
+    if any(each.name == machine and place.keeps_data(each) for each in place.live):
+        return f"PersistentVolumeClaim {place.seen.claims[machine]} would lose its local volume"
     outages = _outages(ledger)
     for scope in _scopes(place):
         if outages.get(scope) and now - outages[scope] < place.pool.repair_after_seconds + RENEW_SECONDS:
@@ -103,6 +115,10 @@ def forced(place: Place, machine: Machine, now: float) -> bool:
     """
     since = place.seen.nodes[machine.name].draining_since
     return place.broken(machine) and since is not None and now - since >= place.pool.drain_timeout_seconds
+
+
+def _ready(name: str, seen: Seen) -> bool:
+    return name in seen.nodes and seen.nodes[name].ready
 
 
 def _repairs(place: Place) -> bool:

@@ -88,7 +88,7 @@ class Pod:
     - `ready`: budgets count it as healthy.
     - `stores`: it has volumes mounted.
     - `created`: in seconds since 1970; 0 if that isn't known.
-    - `workload`: its controller, if a rollout protects the pod. Jobs, DaemonSets and placeholder pods have none.
+    - `workload`: its controller. Jobs, DaemonSets and placeholder pods have none.
     - `needs`: what it requires of a node.
     """
 
@@ -110,8 +110,14 @@ class Pod:
 
     @property
     def serves(self) -> Workload | None:
-        """Its workload, unless the pod is unhealthy or on its way out."""
-        return self.workload if self.ready and not self.ending else None
+        """Its workload, if a rollout protects the pod. This is the one definition, for the masters and the preview. It
+        doesn't depend on readiness: a pod that restarts still needs a place.
+        """
+        return None if self.over else self.workload
+
+    @property
+    def healthy(self) -> bool:
+        return self.ready and not self.ending
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
@@ -147,17 +153,26 @@ class Budget:
 
 @dataclass(frozen=True)
 class Replicas:
-    """The pods of a workload, as its controller counts them.
+    """The pods of a workload.
 
     - `coupled`: they require a topology spread or an affinity to pods. A cordoned node and its pods count for that, so new
       pods may stay Pending until it is deleted.
     - `reason`: why one of them isn't ready. It is only read when the wait for them is overdue.
+    - `exact`: the controller says how many pods it wants. Otherwise `wanted` is the number that exist.
     """
 
     wanted: int = 0
     ready: int = 0
     coupled: bool = False
     reason: str = ""
+    exact: bool = True
+
+    def needed(self, before: int) -> int:
+        """Returns how many of `before` pods have to be ready. A workload that was scaled down or deleted needs fewer."""
+        return min(before, self.wanted) if self.exact else before
+
+    def recovered(self, before: int) -> bool:
+        return self.ready >= self.needed(before)
 
 
 @dataclass(frozen=True)
@@ -166,7 +181,8 @@ class Seen:
     balancers of Services send traffic to nodes. `unseen` maps groups that couldn't be asked for to the reason.
 
     Pods, workloads and templates are only known as far as `reads.py` asks for them. `listed` names the nodes whose pods were
-    read; None means all. `templates` has the labels and taints that an instance template gives its nodes.
+    read; None means all. `templates` has the labels, taints and size that an instance template gives its nodes. `claims`
+    names a PersistentVolumeClaim for each node that has local volumes.
     """
 
     groups: Mapping[str, Group] = field(default_factory=dict)
@@ -179,6 +195,7 @@ class Seen:
     listed: frozenset[str] | None = None
     workloads: Mapping[Workload, Replicas] = field(default_factory=dict)
     templates: Mapping[str, Host] = field(default_factory=dict)
+    claims: Mapping[str, str] = field(default_factory=dict)
 
     def knows_pods(self, node: str) -> bool:
         return self.listed is None or node in self.listed

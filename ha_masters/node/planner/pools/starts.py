@@ -3,6 +3,8 @@
 One zone of the cluster is drained at a time, up to `maxSurge` plus `maxUnavailable` nodes at once. A node keeps its slot
 until its workloads have recovered. A further drain only begins if it won't queue behind the others: their budgets must have
 room for its pods too, and they must not share a workload that has no budget.
+
+A zone's turn lasts until it has its size again, so a template whose machines never join costs the nodes of one zone only.
 """
 
 from __future__ import annotations
@@ -14,7 +16,7 @@ from dataclasses import dataclass
 from ha_masters.node.contract.pools import Pools
 from ha_masters.node.planner.pools.drain import remaining
 from ha_masters.node.planner.pools.ledger import Wait, Workload
-from ha_masters.node.planner.pools.place import Place
+from ha_masters.node.planner.pools.place import Place, unknown_places
 from ha_masters.node.planner.pools.seen import Machine, Seen
 
 
@@ -40,7 +42,8 @@ class Starts:
         overdue: Collection[str],
     ) -> None:
         self._seen, self._waits, self._overdue = seen, waits, overdue
-        self._short = _short(places)
+        self._short = _short([*places, *unknown_places(asked, seen)])
+        self.vacated = tuple(each.zone.group for each in self._short if _vacated(each))
         self._groups = _drained_unseen(asked, seen)
         self._claimed: Counter[str] = Counter()
         self._disturbed: set[Workload] = set()
@@ -58,10 +61,11 @@ class Starts:
             return Start(tuple(found))
         if other := next((node for node, group in self._groups.items() if group != place.zone.group), ""):
             return Start(tuple(found), f"waiting until {other} is drained")
-        if self._short and not place.zone.ceiling:  # Its pods have to move there.
-            return Start(tuple(found), f"waiting until {self._short} has its nodes")
-        taken, reason = 0, ""
+        taken, reason, first = 0, "", self._goes_first(place)
         for machine in due:
+            if first and (not place.zone.ceiling or (place.usable(machine) and place.outdated(machine))):
+                reason = reason or f"waiting until {first.pool.name} in {first.zone.zone} has its nodes"
+                continue
             if not self._seen.knows_pods(machine.name) or not place.may_go(machine, taken):
                 continue
             if stranded and place.protected(machine):
@@ -76,6 +80,16 @@ class Starts:
             taken += place.usable(machine)
         return Start(tuple(found), reason)
 
+    def _goes_first(self, place: Place) -> Place | None:
+        """Returns another zone that has to get its nodes before this one gives any up: one of the same pool, or one that a
+        rollout has vacated. A zone that is removed waits for all, because its pods have to move there.
+        """
+        for other in self._short:
+            related = other.pool is place.pool or other.zone.group in self.vacated
+            if other is not place and (related or not place.zone.ceiling):
+                return other
+        return None
+
     def _obstacle(self, place: Place, machine: Machine) -> str:
         slots = set(self._groups)
         groups = {zone.group for zone in place.pool.zones}
@@ -83,7 +97,7 @@ class Starts:
         for node, wait in self._waits.items() if place.protected(machine) else ():
             if wait.group in groups:
                 abandoned = place.abandoned(wait)
-                if abandoned and place.suspect(machine):
+                if abandoned and (place.suspect(machine) or self._fails_on(machine, node)):
                     continue  # Its replacement is the way to recover.
                 if abandoned or node in self._overdue or wait.group != place.zone.group:
                     return f"waiting for the workloads of {node} to be ready again"
@@ -104,6 +118,11 @@ class Starts:
                 return f"waiting for PodDisruptionBudget {budget}"
         return ""
 
+    def _fails_on(self, machine: Machine, node: str) -> bool:
+        """Returns whether a pod that is overdue after the drain of `node` is on this machine, whatever its template."""
+        unready = {pod.serves for pod in self._seen.on(machine.name) if not pod.ready}
+        return node in self._overdue and not unready.isdisjoint(self._waits[node].ready)
+
     def _uses(self, machine: Machine) -> tuple[Counter[str], set[Workload]]:
         """Returns the evictions that the machine's drain still needs, by budget, and its workloads that have no budget."""
         claims: Counter[str] = Counter()
@@ -111,8 +130,8 @@ class Starts:
         for pod in remaining(machine, self._seen):
             budgets = self._seen.covering(pod)
             claims.update(str(each) for each in budgets if each.minds(pod) and not pod.ending)
-            if pod.workload and not budgets and (pod.ready or pod.ending):
-                workloads.add(pod.workload)
+            if pod.serves and not budgets and (pod.ready or pod.ending):
+                workloads.add(pod.serves)
         return claims, workloads
 
     def _note(self, place: Place, machine: Machine) -> None:
@@ -122,11 +141,16 @@ class Starts:
         self._disturbed |= workloads
 
 
-def _short(places: Sequence[Place]) -> str:
-    """Names a zone that lacks nodes. One whose machines Google has reclaimed only counts if no other has a usable node."""
+def _short(places: Sequence[Place]) -> list[Place]:
+    """Returns the zones that lack nodes. One whose machines Google has reclaimed only counts if no other has a usable
+    node.
+    """
     others = any(each.usables for each in places if each.zone.ceiling)
-    short = (each for each in places if each.short and not (each.reclaimed and others))
-    return next((f"{each.pool.name} in {each.zone.zone}" for each in short), "")
+    return [each for each in places if each.short and not (each.reclaimed and others)]
+
+
+def _vacated(place: Place) -> bool:
+    return place.zone.group in place.seen.ledger.vacated or any(map(place.outdated, place.drains))
 
 
 def _drained_unseen(asked: Pools, seen: Seen) -> dict[str, str]:

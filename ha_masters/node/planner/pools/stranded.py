@@ -7,7 +7,7 @@ known of such a node is assumed to suit the pod.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final
 
 from ha_masters.node.contract import node_labels
@@ -24,13 +24,26 @@ NEW: Final = "(new)"
 """The name of a node yet to come. No pod can be pinned to it."""
 
 
+@dataclass(frozen=True)
+class Stranded:
+    """`needs` are those of the pods that no node would take. There are none if only the sum of requests is too high."""
+
+    reason: str
+    needs: frozenset[Needs] = frozenset()
+
+
 def stranded(places: Sequence[Place], seen: Seen) -> dict[str, str]:
-    """Returns, by the name of the pool, which workloads on its next nodes to be replaced have no place, and why."""
+    """Returns only the reasons of `find_stranded`."""
+    return {pool: each.reason for pool, each in find_stranded(places, seen).items()}
+
+
+def find_stranded(places: Sequence[Place], seen: Seen) -> dict[str, Stranded]:
+    """Returns, by the name of the pool, which workloads on its old nodes have no place, as far as their pods were read."""
     moving: dict[str, list[Pod]] = {}
     for place in places:
         for machine in place.old:
             pods = [pod for pod in seen.on(machine.name) if pod.serves]
-            if pods and place.protected(machine) and not place.draining(machine):
+            if pods and place.protected(machine):
                 moving.setdefault(place.pool.name, []).extend(pods)
     if not moving:
         return {}
@@ -45,8 +58,7 @@ def stranded(places: Sequence[Place], seen: Seen) -> dict[str, str]:
         known = sum(_host(seen, each.name) is not None for each in place.current if each.name not in going)
         if place.zone.ceiling > known:
             hosts += [_coming(place, places, keys)] * (place.zone.ceiling - known)
-    reasons = {pool: _reason(pods, staying, hosts) for pool, pods in moving.items()}
-    return {pool: reason for pool, reason in reasons.items() if reason}
+    return {pool: found for pool, pods in moving.items() if (found := _of_pool(pods, staying, hosts))}
 
 
 def _host(seen: Seen, name: str) -> Host | None:
@@ -79,14 +91,17 @@ def _coming(place: Place, places: Sequence[Place], keys: set[str]) -> Host:
     return replace(template, name=NEW, labels={**template.labels, **own}, unknown=unknown)
 
 
-def _reason(moving: list[Pod], staying: list[Pod], hosts: list[Host]) -> str:
+def _of_pool(moving: list[Pod], staying: list[Pod], hosts: list[Host]) -> Stranded | None:
     distinct = list({id(host): host for host in hosts}.values())
     reasons: dict[Needs, str] = {each: no_place(each, distinct) for each in {pod.needs for pod in moving}}
     if without := sorted((str(pod.workload), reasons[pod.needs]) for pod in moving if reasons[pod.needs]):
         (name, reason), others = without[0], sorted({name for name, _ in without} - {without[0][0]})
-        return f"{name} would have no node to run on: {reason}" + (
-            f" (also {some(others)})" if others else ""
+        return Stranded(
+            f"{name} would have no node to run on: {reason}" + (f" (also {some(others)})" if others else ""),
+            frozenset(needs for needs in reasons if reasons[needs]),
         )
-    short = shortage([pod.needs for pod in (*moving, *staying)], hosts)
+    short = shortage([pod.needs for pod in (*moving, *staying) if not pod.ending], hosts)
     names = sorted({str(pod.workload) for pod in moving if short and pod.needs in short.needs})
-    return f"{some(names)} would not fit on the new nodes: {short.reason}" if short and names else ""
+    return (
+        Stranded(f"{some(names)} would not fit on the new nodes: {short.reason}") if short and names else None
+    )

@@ -1,4 +1,4 @@
-"""A cluster in virtual time: managed groups, kubelets, a scheduler and ReplicaSets. `cluster_api.py` serves it."""
+"""A cluster in virtual time: managed groups, kubelets, a scheduler and controllers. `cluster_api.py` serves it."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 BOOT_SECONDS, DELETE_SECONDS, START_SECONDS, END_SECONDS = 60, 30, 10, 5
 TEMPLATES = "projects/p/regions/europe-west1/instanceTemplates"
+HOSTNAME, POOL, ZONE = "kubernetes.io/hostname", "ha-masters.dev/pool", "topology.kubernetes.io/zone"
 
 
 @dataclass(frozen=True)
@@ -28,11 +29,17 @@ class Vm:
     frozen: bool = False
     gone: float | None = None
     problem: str = ""
+    reclaimed: bool = False
 
 
 @dataclass
 class App:
-    """A Deployment. `budget` is its maxUnavailable, `zone` that of its volume, and `fails`: its new pods never get ready."""
+    """A workload. `budget` is its maxUnavailable, `zone` that of a shared volume, and `fails`: its new pods never get ready.
+
+    - `kind`: its controller's. `Queue` is an operator's, with a scale subresource if `scalable`. Bare pods have none.
+    - `volume`: `local` or `zonal`, if each pod has a claim. `homes` has the node or zone of each bound one, by ordinal.
+    - `paused`: its controller creates no pod until then.
+    """
 
     replicas: int
     cpu: float = 0.1
@@ -44,6 +51,12 @@ class App:
     fails: bool = False
     apart: bool = False
     fewest_ready: int = 10**9
+    kind: str = "ReplicaSet"
+    scalable: bool = False
+    priority: int = 0
+    volume: str = ""
+    homes: dict = field(default_factory=dict)
+    paused: float = 0.0
 
 
 @dataclass(slots=True)
@@ -53,6 +66,12 @@ class Pod:
     node: str = ""
     starts: float = float("inf")
     ends: float | None = None
+    ordinal: int = 0
+
+
+def labels_of(node, kind):
+    _, pool, letter, _ = node.split("-")
+    return {HOSTNAME: node, POOL: pool, ZONE: f"europe-west1-{letter}", **kind.labels}
 
 
 class Cluster:
@@ -78,17 +97,16 @@ class Cluster:
         """Its pods are ready at once, on these nodes in turn."""
         self.apps[name] = App(replicas, **app)
         for number in range(replicas):
-            pod = self._new(name)
-            pod.node, pod.starts = nodes[number % len(nodes)], 0
-            self.on[pod.node][pod.name] = pod
+            self._bind(self._new(name, number), nodes[number % len(nodes)], 0)
 
     def kind(self, node):
         return self.templates[self.vms[node].template]
 
     def labels(self, node):
-        _, pool, letter, _ = node.split("-")
-        own = {"ha-masters.dev/pool": pool, "topology.kubernetes.io/zone": f"europe-west1-{letter}"}
-        return {"kubernetes.io/hostname": node, **own, **self.kind(node).labels}
+        return labels_of(node, self.kind(node))
+
+    def joins(self, name):
+        return self.kind(name).joins and not self.vms[name].problem
 
     def is_ready(self, pod):
         return pod.starts <= self.now and not self.vms[pod.node].frozen
@@ -100,20 +118,31 @@ class Cluster:
         return sorted(name for name, node in self.nodes.items() if node["spec"].get("unschedulable"))
 
     def evict(self, pod):
-        pod.ends = self.now + END_SECONDS
         self.evicted.append(pod.name)
+        self.terminate(pod)
+
+    def terminate(self, pod):
+        pod.ends = pod.ends or self.now + END_SECONDS
         self._unsettled.add(pod.app)
+
+    def unregister(self, name):
+        """Removes a Node and its pods."""
+        for pod in self.on.pop(name, {}).values():
+            del self.of[pod.app][pod.name]
+            self._unsettled.add(pod.app)
+        self.nodes.pop(name, None)
+
+    def scale(self, name, replicas):
+        self.apps[name].replicas = replicas
+        self._unsettled.add(name)
 
     def advance(self, seconds):
         self.now += seconds
         for name, vm in list(self.vms.items()):
             if vm.gone is not None and vm.gone <= self.now:
-                for pod in self.on.pop(name, {}).values():
-                    del self.of[pod.app][pod.name]
-                    self._unsettled.add(pod.app)
+                self.unregister(name)
                 del self.vms[name]
-                self.nodes.pop(name, None)
-            elif name not in self.nodes and vm.up <= self.now and self.kind(name).joins and not vm.problem:
+            elif name not in self.nodes and vm.up <= self.now and self.joins(name):
                 self.nodes[name] = {"metadata": {"annotations": {}, "labels": {}}, "spec": {}}
         for name in sorted(self._unsettled):
             self._reconcile(name)
@@ -125,19 +154,28 @@ class Cluster:
         app, pods = self.apps[name], self.of[name]
         app.fewest_ready = min(app.fewest_ready, self.ready(name))
         for pod in list(pods.values()):
-            if pod.ends is not None and pod.ends <= self.now and not self.vms[pod.node].frozen:
+            if pod.ordinal >= app.replicas:
+                self.terminate(pod)
+            if pod.ends is not None and not pod.node:
+                del pods[pod.name]
+            elif pod.ends is not None and pod.ends <= self.now and not self.vms[pod.node].frozen:
                 del pods[pod.name], self.on[pod.node][pod.name]
-        for _ in range(0 if app.job else app.replicas - sum(pod.ends is None for pod in pods.values())):
-            self._new(name)
+        if app.paused > self.now:
+            return
+        # Only a ReplicaSet replaces a pod that is still terminating.
+        taken = {pod.ordinal for pod in pods.values() if pod.ends is None or app.kind != "ReplicaSet"}
+        for ordinal in range(app.replicas if app.kind and not app.job else 0):
+            if ordinal not in taken:
+                self._new(name, ordinal)
         for pod in pods.values():
             if not pod.node:
                 self._schedule(pod, app)
         if all(pod.node and pod.ends is None for pod in pods.values()):
             self._unsettled.discard(name)
 
-    def _new(self, app):
+    def _new(self, app, ordinal):
         self._made += 1
-        pod = Pod(f"{app}-7d9f-{self._made}", app)
+        pod = Pod(f"{app}-7d9f-{self._made}", app, ordinal=ordinal)
         self.of[app][pod.name] = pod
         return pod
 
@@ -145,18 +183,31 @@ class Cluster:
         """Prefers nodes without this app, and then the emptiest."""
         taken = {each.node for each in self.of[pod.app].values()}
         for node in sorted(self.nodes, key=lambda each: (each in taken, len(self.on[each]))):
-            if self._takes(node, app) and not (app.apart and node in taken):
-                pod.node = node
-                pod.starts = float("inf") if app.fails or self.kind(node).breaks else self.now + START_SECONDS
-                self.on[node][pod.name] = pod
+            if self._takes(node, pod) and not (app.apart and node in taken):
+                never = app.fails or self.kind(node).breaks
+                self._bind(pod, node, float("inf") if never else self.now + START_SECONDS)
                 return
 
-    def _takes(self, node, app):
-        labels, kind = self.labels(node), self.kind(node)
+    def _bind(self, pod, node, starts):
+        pod.node, pod.starts = node, starts
+        self.on[node][pod.name] = pod
+        if volume := self.apps[pod.app].volume:
+            self.apps[pod.app].homes[pod.ordinal] = self.labels(node)[HOSTNAME if volume == "local" else ZONE]
+
+    def _takes(self, node, pod):
+        kind = self.kind(node)
         return (
             not (self.nodes[node]["spec"].get("unschedulable") or self.vms[node].frozen)
-            and (app.tolerates or not kind.taint)
+            and self.suits(pod, kind, self.labels(node))
+            and sum(self.apps[each.app].cpu for each in (pod, *self.on[node].values())) <= kind.cpu
+        )
+
+    def suits(self, pod, kind, labels):
+        """Returns whether an empty node of this template, with these labels, would take the pod."""
+        app = self.apps[pod.app]
+        return (
+            (app.tolerates or not kind.taint)
             and app.selector.items() <= labels.items()
-            and app.zone in ("", labels["topology.kubernetes.io/zone"])
-            and sum(self.apps[each.app].cpu for each in self.on[node].values()) + app.cpu <= kind.cpu
+            and app.homes.get(pod.ordinal, app.zone) in ("", labels[ZONE], labels[HOSTNAME])
+            and app.cpu <= kind.cpu
         )

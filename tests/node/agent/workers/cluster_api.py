@@ -6,7 +6,9 @@ import json
 from urllib.parse import parse_qsl, urlsplit
 
 from ha_masters.node.host.web import WebError
-from tests.node.agent.workers.cluster import DELETE_SECONDS
+from tests.node.agent.workers.cluster import DELETE_SECONDS, HOSTNAME, ZONE
+
+OPERATOR = "example.com/v1"
 
 
 class Api:
@@ -34,7 +36,7 @@ class Api:
         if kind := world.templates.get("/".join(parts)):
             config = json.dumps({"labels": kind.labels, "taints": _taints(kind)})
             items = [{"key": "worker-config", "value": config}]
-            return {"properties": {"machineType": "e2-standard-2", "metadata": {"items": items}}}
+            return {"properties": {"machineType": f"n2-standard-{kind.cpu}", "metadata": {"items": items}}}
         match parts[5:]:
             case [group]:
                 return {"instanceTemplate": world.groups[group]}
@@ -58,9 +60,10 @@ class Api:
     def _managed(self, name):
         vm = self.cluster.vms[name]
         errors = {"errors": [{"code": vm.problem, "message": "The zone does not have enough resources"}]}
+        making = "RECREATING" if vm.reclaimed else "CREATING"
         return {
             "instance": f"https://www.googleapis.com/compute/v1/projects/p/zones/z/instances/{name}",
-            "currentAction": "DELETING" if vm.gone else "CREATING" if vm.problem else "NONE",
+            "currentAction": "DELETING" if vm.gone else making if vm.problem else "NONE",
             "version": {"instanceTemplate": vm.template},
             **({"lastAttempt": {"errors": errors}} if vm.problem else {"instanceStatus": "RUNNING"}),
         }
@@ -80,6 +83,8 @@ class Api:
                 return self._node(name) if name in world.nodes else None
             case ["pods"]:
                 return self._page(list(world.on[field].values()), self._pod, query)
+            case ["namespaces", _, "pods"] if "labelSelector" not in query:
+                return self._page([pod for of in world.of.values() for pod in of.values()], self._pod, query)
             case ["namespaces", _, "pods"]:
                 pods = world.of[query["labelSelector"].removeprefix("app=")].values()
                 return self._page([each for each in pods if _phase(each) == field], self._pod, query)
@@ -89,25 +94,41 @@ class Api:
                 )
             case ["namespaces", _, kind, name]:
                 return self._named(kind, name)
-            case ["persistentvolumes", app]:
-                zone = {
-                    "key": "topology.kubernetes.io/zone",
-                    "operator": "In",
-                    "values": [world.apps[app].zone],
-                }
-                return {
-                    "spec": {
-                        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [zone]}]}}
-                    }
-                }
+            case ["namespaces", _, "queues", name, "scale"]:
+                app = world.apps.get(name)
+                return {"spec": {"replicas": app.replicas}} if app and app.scalable else None
+            case ["persistentvolumes"]:
+                claims = [f"{name}.{each}" for name, app in world.apps.items() for each in app.homes]
+                return self._page(claims, self._volume, query)
+            case ["persistentvolumes", claim]:
+                return self._volume(claim)
+            case []:
+                queues = {"kind": "Queue", "name": "queues", "namespaced": True}
+                return {"resources": [queues] * ("/".join(parts[1:]) == OPERATOR)}
         raise AssertionError(parts)
+
+    def _volume(self, claim):
+        """A volume has the name of its claim: that of the app, with the pod's ordinal unless it is shared."""
+        name, _, ordinal = claim.partition(".")
+        app = self.cluster.apps[name]
+        home = app.homes.get(int(ordinal)) if ordinal else app.zone
+        where = {"key": HOSTNAME if app.volume == "local" else ZONE, "operator": "In", "values": [home]}
+        spec = {
+            "claimRef": {"namespace": "default", "name": claim},
+            "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [where]}]}},
+        }
+        return home and {"spec": spec, "status": {"phase": "Bound"}}
 
     def _named(self, kind, name):
         if kind == "configmaps":
             return self.cluster.ledger
         if kind == "persistentvolumeclaims":
-            return {"spec": {"volumeName": name}}
+            return {"metadata": {}, "spec": {"volumeName": name}}
         app = name.removesuffix("-7d9f")
+        if app not in self.cluster.apps:
+            return None
+        if kind == "queues":
+            return {"metadata": {}}
         spec = {"replicas": self.cluster.apps[app].replicas, "selector": {"matchLabels": {"app": app}}}
         status = {"readyReplicas": self.cluster.ready(app)}
         return {"metadata": self.padding["replicaset"], "spec": spec, "status": status}
@@ -169,24 +190,31 @@ class Api:
                 {"type": "PodScheduled", "status": "False", "message": "0/2 nodes are available"}
             )
         crashing = [{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}] * (pod.starts == float("inf"))
-        owner = {"kind": "Job" if app.job else "ReplicaSet", "name": f"{pod.app}-7d9f", "controller": True}
+        owner = {
+            "apiVersion": OPERATOR if app.kind == "Queue" else "batch/v1" if app.job else "apps/v1",
+            "kind": "Job" if app.job else app.kind,
+            "name": f"{pod.app}-7d9f" if app.kind == "ReplicaSet" else pod.app,
+            "controller": True,
+        }
+        claim = f"{pod.app}.{pod.ordinal}" if app.volume else pod.app
         return {
             "metadata": {
                 "namespace": "default",
                 "name": pod.name,
                 "uid": pod.name,
                 "labels": {"app": pod.app, "pod-template-hash": "7d9f"},
-                "ownerReferences": [owner],
+                "ownerReferences": [owner] * bool(app.kind),
                 "deletionTimestamp": "2026-01-01T00:00:00Z" if pod.ends else None,
                 **self.padding["pod"],
             },
             "spec": {
                 "nodeName": pod.node,
                 "restartPolicy": "Never" if app.job else "Always",
+                "priority": app.priority,
                 "nodeSelector": app.selector,
                 "tolerations": [{"operator": "Exists"}] * app.tolerates,
                 "containers": [{"resources": {"requests": {"cpu": str(app.cpu)}}}],
-                "volumes": [{"persistentVolumeClaim": {"claimName": pod.app}}] * bool(app.zone),
+                "volumes": [{"persistentVolumeClaim": {"claimName": claim}}] * bool(app.zone or app.volume),
             },
             "status": {"phase": _phase(pod), "conditions": conditions, "containerStatuses": crashing},
         }

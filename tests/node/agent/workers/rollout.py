@@ -21,7 +21,7 @@ TIMEOUT = 120
 
 class Client(ApiserverClient):
     def __init__(self, api):
-        self._api, self.one_connection = api, nullcontext
+        self._api, self.one_connection, self._resources = api, nullcontext, {}
 
     def _call(self, method, path, body=None, kind="", accept=""):
         return self._api.serve(method, path, body, accept)

@@ -64,7 +64,7 @@ def test_the_daily_limit_outlasts_the_leader():
     assert rollout.zone.no_repair == "the limit of 3 repairs in 24 hours is reached"
     assert not rollout.zone.unready[0].joined
     rollout.cluster.advance(DAY_SECONDS)
-    rollout.run(20)
+    rollout.run(AFTER + 20)
     assert len(rollout.cluster.deleted) == 4
 
 

@@ -37,6 +37,7 @@ def shop(size=2, replicas=2, app=None, **pool):
             id="label, no surge",
         ),
         pytest.param({}, {"cpu": 3}, {"cpu": 2}, "it requests 3 CPU", id="pod too large"),
+        pytest.param(NO_SURGE, {"cpu": 3}, {"cpu": 2}, "it requests 3 CPU", id="pod too large, no surge"),
         pytest.param({"replicas": 6}, {"cpu": 1}, {"cpu": 2}, "request 6 CPU in total", id="total requests"),
     ],
 )
@@ -173,7 +174,7 @@ def test_a_stopped_rollout_continues_when_the_workload_recovers():
 
 def test_pods_that_were_unhealthy_before_are_not_awaited():
     rollout = shop()
-    rollout.cluster.deploy("broken", 2, rollout.old, fails=True, selector={"no": "node"})
+    rollout.cluster.deploy("broken", 2, rollout.old, fails=True)
     for pod in rollout.cluster.of["broken"].values():
         pod.starts = float("inf")
     rollout.change("new", {})
