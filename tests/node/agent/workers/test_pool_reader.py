@@ -12,7 +12,7 @@ from ha_masters.node.agent.workers.kubernetes_seen import DRAINING, pod_of
 from ha_masters.node.agent.workers.pool_reader import NODES, PoolReader
 from ha_masters.node.agent.workers.underway import Underway
 from ha_masters.node.host.web import WebError
-from ha_masters.node.planner.pools.ledger import Ledger
+from ha_masters.node.planner.pools.ledger import Ledger, Workload
 from tests.node.agent.workers.test_joining import master  # noqa: F401
 from tests.node.agent.world import REAL_PROGRAMS
 from tests.node.manifests.pools import POOLS
@@ -58,3 +58,16 @@ def test_nodes_ledger_and_the_schedulers_reason_are_read(master, monkeypatch):  
 
     master.world.wait("the scheduler gives a reason", lambda: "nodes are available" in replicas().reason)
     assert (replicas().wanted, replicas().ready) == (2, 0)
+
+    counted = workloads_seen.count([workload], client)[workload]
+    assert (counted.wanted, counted.ready, counted.exact) == (2, 0, True)
+
+    def wanted(kind, name, version):
+        other = Workload("default", kind, name, name, version)
+        found = workloads_seen.read({other: False}, client)[other]
+        return found.wanted if found.exact else None
+
+    # Any kind can own pods: one with a scale subresource, one without, a deleted one, and one that isn't served.
+    assert wanted("Deployment", "shop", "apps/v1") == 2
+    assert wanted("Service", "kubernetes", "v1") is None
+    assert wanted("Service", "deleted", "v1") == wanted("Queue", "q", "example.com/v1") == 0
