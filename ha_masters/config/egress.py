@@ -75,7 +75,8 @@ def read_mirrors(section: Section) -> Mapping[str, tuple[str, ...]]:
             )
         else:
             name = "docker.io" if registry in _DOCKER_HUB else registry
-            found[name] = tuple(dict.fromkeys((*found.get(name, ()), *section.read(registry, _mirrors, ()))))
+            urls: tuple[str, ...] = section.read(registry, _mirrors, ())
+            found[name] = tuple(dict.fromkeys((*found.get(name, ()), *urls)))
     return found
 
 

@@ -103,18 +103,12 @@ def _duration(minimum: str, maximum: str) -> Reader:
     return read
 
 
-def _threshold(value: object) -> str:
-    if _PERCENT.fullmatch(str(value)):
-        return str(value)
-    return _quantity("a size or a percentage", "1Mi", "500Mi or 10%")(value)
+def _or_percent(read: Reader) -> Reader:
+    return lambda value: str(value) if _PERCENT.fullmatch(str(value)) else read(value)
 
 
-def _count(value: object) -> str:
-    if _PERCENT.fullmatch(str(value)):
-        return str(value)
-    return _quantity("a number or a percentage", "1", "1000 or 5%")(value)
-
-
+_threshold = _or_percent(_quantity("a size or a percentage", "1Mi", "500Mi or 10%"))
+_count = _or_percent(_quantity("a number or a percentage", "1", "1000 or 5%"))
 _size = _quantity("a size with a unit such as Mi or Gi", "1Mi", "500Mi")
 _sysctl = _like("a sysctl that pods have for themselves", "net.core.somaxconn or kernel.msg*", _NAMESPACED)
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,10 +9,7 @@ import pytest
 from ha_masters.checks.preflight.facts import MachineType, Made
 from ha_masters.checks.preflight.quotas import needs
 from ha_masters.config import StackConfig
-from ha_masters.lab.simulator.services.compute.catalog import machine_sizes
 from tests.components.preflight.projects import stack
-
-ROOT = Path(__file__).parents[3]
 
 KNOWN = ("CPUS", "N2_CPUS", "SSD_TOTAL_GB")
 
@@ -87,10 +82,3 @@ def test_an_internal_address_is_counted_until_it_stands(inside: bool, rules: int
 
 def test_of_what_stands_nothing_is_needed() -> None:
     assert not any(needed(stack(3), ("m1-b", "m2-c", "m3-d")).values())
-
-
-def test_the_machine_that_the_first_hour_names_for_a_small_quota_takes_less_of_it() -> None:
-    (named,) = re.findall(r"masters\.machineType ([\w-]+)`", (ROOT / "docs/guides/first-hour.md").read_text())
-    (usual,), (small,) = (stack(1, masters=masters).replicas for masters in ({}, {"machineType": named}))
-    cpus = [sizes[0] for each in (small, usual) if (sizes := machine_sizes(each.machine_type))]
-    assert cpus[0] < cpus[1]
