@@ -7,6 +7,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
 
 import pytest
 
@@ -26,8 +27,14 @@ def test_two_masters_are_refused_before_anything_is_created(empty: ActingStack) 
     refused = empty.up(["m1/b", "m2/c"], "--skip-preview", *PACK, check=False)
     assert refused.code != 0, refused.output
     assert spoke(refused.output) == {("mandatory", "two-replicas")}
-    assert "Traceback" not in refused.output
     assert empty.changed(before) == []
+
+
+def test_a_rejected_preview_has_no_traceback(empty: ActingStack) -> None:
+    """Without the preloaded Python, whose processes are outside the group that the engine interrupts."""
+    refused = replace(empty, hurries=False).preview(["m1/b", "m2/c"], *PACK, check=False)
+    assert ("mandatory", "two-replicas") in spoke(refused.output)
+    assert not re.search("Traceback|exit code", refused.output), refused.output
 
 
 def test_three_masters_keep_every_rule(standing: ActingStack) -> None:

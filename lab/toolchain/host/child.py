@@ -98,9 +98,9 @@ def stop_all() -> None:
         _interrupt(process)
 
 
-def wait_for_all() -> None:
-    """Return when nothing runs any more, or after the grace period."""
-    deadline = time.monotonic() + GRACE_SECONDS
+def wait_for_all(seconds: float = GRACE_SECONDS) -> None:
+    """Return when nothing runs any more, or after `seconds`."""
+    deadline = time.monotonic() + seconds
     while _running and time.monotonic() < deadline:
         time.sleep(0.01)
 

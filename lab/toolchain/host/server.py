@@ -118,6 +118,8 @@ class LanguageHost(language_pb2_grpc.LanguageRuntimeServicer):
 
     def Cancel(self, request: Any, context: grpc.ServicerContext) -> Any:  # noqa: N802
         child.stop_all()
+        # The engine's own SIGINT follows this reply. Two that arrive together count as one, which hides a traceback.
+        child.wait_for_all(1.0)
         return empty_pb2.Empty()
 
 
