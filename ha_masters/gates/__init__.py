@@ -12,6 +12,7 @@ last_logs.py        the bounded wait for a master's logs before its VM is delete
 cluster_reader.py   reads the cluster's bucket into a ClusterStatus
 cluster_status.py   the cluster's state as plain values
 verdicts/           the decisions, pure
+unannounced.py      stops a plain destroy that the guards wouldn't let finish
 wait.py             waits for an open verdict
 overdue.py          quotes the serial console of an overdue VM, and gives up on one that keeps failing
 console.py          finds our last message in a serial console
