@@ -55,7 +55,7 @@ class Ledger:
     - `repairs`: when the repairs of the last day began.
     - `outage`: when many nodes of the cluster were last unready at once.
     - `outages`: the same for single pools and zones, by `pool NAME` or `zone NAME`.
-    - `replaced`: repaired machines whose successor hasn't been Ready yet, each with the machines that its group had when the
+    - `replaced`: repaired machines whose successor hasn't been Ready yet, each with the nodes that its group had when the
       repair began. Every other machine of that group is a successor.
     - `held`: workloads that have no other node, by their node, with the number of pods that they want.
     - `vacated`: groups that have lost a node to a rollout, and don't have their size again yet.

@@ -109,8 +109,8 @@ class Place:
     @cached_property
     def ranked(self) -> list[Machine]:
         """All machines in the order in which they would go: a broken one, old ones, then current ones. Among the latter two,
-        those that are being drained come first, then suspects, those without local volumes, those that aren't usable, and
-        those with the fewest pods.
+        those that aren't Ready come first, then those that are being drained, suspects, those without local volumes,
+        cordoned ones, and those with the fewest pods.
         """
         old = [each for each in self.old if not self.broken(each)]
         return [*filter(self.broken, self.live), *self._sorted(old), *self._sorted(self.current)]
@@ -118,8 +118,9 @@ class Place:
     def _sorted(self, machines: Iterable[Machine]) -> list[Machine]:
         return sorted(machines, key=self._order)
 
-    def _order(self, machine: Machine) -> tuple[bool, bool, bool, bool, bool, int, str]:
+    def _order(self, machine: Machine) -> tuple[bool | int | str, ...]:
         return (
+            self.ready(machine),
             not self.draining(machine),
             not self.suspect(machine),
             machine.name in self.seen.claims,

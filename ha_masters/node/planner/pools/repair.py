@@ -81,7 +81,9 @@ def next_repairs(places: Sequence[Place], seen: Seen, now: float) -> Ledger:
         return ledger
     name = min(allowed, key=lambda name: (since[name], name))
     if not _predecessor(due[name], ledger):
-        group = tuple(each.name for each in due[name].group.machines)
+        group = tuple(
+            each.name for each in due[name].group.machines if each.name == name or each.name in seen.nodes
+        )
         ledger = replace(ledger, replaced={**ledger.replaced, name: group})
     return replace(ledger, repairing=name, repairs=(*ledger.repairs, time))
 

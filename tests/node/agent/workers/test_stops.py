@@ -91,6 +91,17 @@ def test_repair_does_not_count_a_time_without_rounds():
     assert rollout.cluster.deleted == rollout.old[:1]
 
 
+def test_a_node_that_recovers_in_its_repair_stays_if_its_successor_has_not_joined():
+    rollout = Rollout(1, repair_after_seconds=60)
+    rollout.cluster.deploy("shop", 1, rollout.old)
+    rollout.cluster.vms[rollout.old[0]].frozen = rollout.cluster.stockout = True
+    rollout.run(90)
+    assert rollout.cluster.cordoned() == rollout.old
+    rollout.cluster.vms[rollout.old[0]].frozen = False
+    rollout.finish()
+    assert (sorted(rollout.cluster.vms), rollout.cluster.cordoned()) == (rollout.old, [])
+
+
 def test_a_drain_ends_when_its_pod_loses_its_other_place():
     rollout = Rollout(1)
     rollout.add("other", 1, rollout.cluster.template("other"))
