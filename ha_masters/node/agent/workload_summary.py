@@ -130,13 +130,12 @@ def summarize(items: Items, get: Callable[[str], Object | None]) -> Workloads:
             claims = [each for each in _claims(document) if each in local]
             protected = pod.serves is not None or any(local[each].lasts(get) for each in claims)
             pods[f"{pod.namespace}/{name}", Needs.of_pod(document, volumes), protected][places[pod.node]] += 1
-            for each in claims:
-                unused.pop(each, None)
+            for key in claims:
+                unused.pop(key, None)
     for key, claim in unused.items():
         if claim.lasts(get):
-            pods[f"PersistentVolumeClaim {claim}", Needs.of_volume(volumes[key]), True][
-                places[claim.node]
-            ] += 1
+            needs = Needs.of_volume(volumes[key])
+            pods[f"PersistentVolumeClaim {claim}", needs, True][places[claim.node]] += 1
 
     by_place = defaultdict(list)
     for name, host in hosts.items():

@@ -36,7 +36,7 @@ def local_claims(volumes: Iterable[Object], nodes: Container[str]) -> Iterator[L
             continue
         namespace, name = ((spec.get("claimRef") or {}).get(key, "") for key in ("namespace", "name"))
         for each in terms[0].get("matchExpressions") or ():
-            values = each.get("values") or ()
+            values = list(each.get("values") or ())
             pinned = each.get("operator") == "In" and len(values) == 1 and values[0] in nodes
             if pinned and NAME.fullmatch(namespace) and NAME.fullmatch(name):
                 yield LocalClaim(namespace, name, values[0])
