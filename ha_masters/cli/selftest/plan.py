@@ -12,6 +12,7 @@ from ha_masters.checks.prices.things import of_config
 from ha_masters.config import StackConfig, parse
 from ha_masters.config.builds import Accepted
 from ha_masters.config.load import NAMESPACE
+from ha_masters.config.section import decoded
 from ha_masters.wording import listed
 
 PREFIX: Final = "selftest-"
@@ -108,7 +109,8 @@ class Plan:
             if key.startswith(f"{NAMESPACE}:")
         }
         if self.regional:
-            own["storage"] = {**(own.get("storage") or {}), "location": "region"}
+            storage = decoded(own.get("storage"))
+            own["storage"] = {**(storage if isinstance(storage, Mapping) else {}), "location": "region"}
         balancer = {"loadBalancer": "always"} if self.always_balanced else {}
         return {
             **own,
