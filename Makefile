@@ -83,6 +83,11 @@ model: setup ## Checks random histories of a cluster in a model, for MINUTES, an
 	@$(PYTHON) -m tests.model $(MINUTES)
 	@HA_MASTERS_WHOLE_MODEL=1 $(PYTHON) -m pytest -q -n 0 tests/node/planner
 
+HISTORIES ?= 0-19999
+.PHONY: model-pools
+model-pools: setup ## Simulates rollouts and repairs of node pools, and prints each that breaks an invariant: make model-pools HISTORIES=0-19999 (15 minutes)
+	@nice $(PYTHON) -m tests.pools $(HISTORIES)
+
 .PHONY: test
 test: setup ## Lint, types, import contracts, and every test that needs no toolchain and no root
 	@$(PYTHON) -m tests

@@ -29,7 +29,6 @@ MARKED = {
         "tests/lab/cli/test_cli.py::*",
         "tests/lab/cli/test_session.py::*",
         "tests/model/test_model.py::test_promises_hold*",
-        "tests/node/planner/pools/test_pools_explored.py::*",
         "tests/node/planner/test_exploration.py::test_promises_hold_in_the_first_worlds*",
         "tests/warm/test_warm.py::*",
     ),

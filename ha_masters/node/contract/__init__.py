@@ -27,6 +27,7 @@ key_names.py         which encryption-at-rest key is which
 secret_files.py      a replica's keys and certificates, by file name
 pools.py             pools of workers
 needs.py, placement.py  what a pod requires of a node, and when it certainly has none
+machine_size.py      upper bounds of a machine type's CPUs and memory
 workloads.py         the summary of workloads that previews read
 base_addons.py       what tells the base add-ons from all else
 cloud_controller.py  what Google's cloud controller manager runs with
