@@ -7,12 +7,14 @@ import sys
 import pytest
 
 from tests.crash.operator import adopt
+from tests.stack.destroying import destroy
 from tests.stack.harness import Stack
 
 pytestmark = [pytest.mark.toolchain, pytest.mark.slow]
 
 
-def test_adopting_and_destroying_the_copy_leave_the_first_cluster_unchanged(living, toolchain, tmp_path):
+@pytest.mark.parametrize("by", ["pulumi", pytest.param("ha-masters", marks=pytest.mark.matrix)])
+def test_adopting_and_destroying_the_copy_leave_the_first_cluster_unchanged(living, toolchain, tmp_path, by):
     first = living(["m1/b"])
     copy = Stack(tmp_path / "copy", first.cloud, toolchain, name="copy").create()
     _leave_failed_update(copy, first)
@@ -23,7 +25,8 @@ def test_adopting_and_destroying_the_copy_leave_the_first_cluster_unchanged(livi
     assert '"dev" belongs to another cluster' in adopted.output
     assert copy.recorded() == recorded
 
-    copy.destroy()
+    destroyed = copy.destroy() if by == "pulumi" else destroy(copy)
+    assert destroyed.code == 0, destroyed.output
     # The first cluster's masters write their status meanwhile. The journal has facts for each call that changed something.
     calls = [each for each in first.cloud.entries(mark) if each.get("principal") == "owner"]
     assert calls

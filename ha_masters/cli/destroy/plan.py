@@ -87,7 +87,7 @@ def _owner(scope: Scope, facts: Facts, existing: Sequence[Resource]) -> Owner:
     if facts.name_taken:
         return owner
     active, pending = activity(scope, facts.updates, facts.found)
-    accounts = {f"serviceAccount:{each['outputs']['email']}" for each in scope.of(ACCOUNT)}
+    accounts = {f"serviceAccount:{each.get('outputs', {}).get('email')}" for each in scope.of(ACCOUNT)}
     owner = replace(owner, active=active, pending=pending, accounts=accounts)
     return replace(
         owner, contested=not all(owner.created(each, facts.found[each["urn"]]) for each in existing)

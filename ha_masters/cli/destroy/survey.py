@@ -160,9 +160,13 @@ def _is_managed(resource: Resource) -> bool:
 def _project(scope: Scope) -> str:
     """Returns the project in which the cluster was created; the config may name another by now."""
     resources = (each for type_ in _IN_OWN_PROJECT for each in scope.of(type_))
-    return next((str(project) for each in resources if (project := each["outputs"].get("project"))), "")
+    return next(
+        (str(project) for each in resources if (project := each.get("outputs", {}).get("project"))), ""
+    )
 
 
 def _network_project(scope: Scope) -> str:
-    interfaces = (nic for vm in scope.of(_INSTANCE) for nic in vm["outputs"].get("networkInterfaces") or ())
+    interfaces = (
+        nic for vm in scope.of(_INSTANCE) for nic in vm.get("outputs", {}).get("networkInterfaces") or ()
+    )
     return next((str(nic.get("subnetworkProject") or "") for nic in interfaces), "")

@@ -113,6 +113,13 @@ def test_it_refuses_before_it_changes_anything(stack, run, arrange, remedy):
     assert remedy in said
 
 
+def test_a_resource_that_was_recorded_without_outputs_is_deleted(stack, run):
+    stack.up()
+    for each in stack.resources:
+        del each["outputs"]
+    assert (run()[0], stack.project.docs) == (0, {})
+
+
 def test_a_vm_that_was_recreated_for_the_cluster_is_deleted(stack, run):
     stack.up()
     stack.project.create(VM, "a")
