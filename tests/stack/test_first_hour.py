@@ -20,7 +20,7 @@ pytestmark = [
 ]
 
 GUIDE = (ROOT / "docs/guides/first-hour.md").read_text()
-OWN = {"PROJECT=my-project": f"PROJECT={PROJECT}"}
+OWN = {"PROJECT=my-project": f"PROJECT={PROJECT}", "ha-masters destroy": 'ha-masters destroy <<< "$STACK"'}
 """What the reader puts in for his own."""
 
 DEADLINE_SECONDS = 800
