@@ -114,7 +114,8 @@ class History:
         """Returns whether something remains that only the workloads' owners can resolve."""
         world = self.world
         return (
-            any(world.is_old(name) and world.has_data(name) for name in world.vms)
+            world.is_overcommitted()
+            or any(world.is_old(name) and world.has_data(name) for name in world.vms)
             or any(
                 not pod.node or (world.is_old(pod.node) and not world.has_place(pod)) for pod in world.pods()
             )
@@ -133,15 +134,11 @@ class History:
         world = self.world
         began = self._changed = world.now
         while True:
-            quiet, acted = world.now - self._changed, self._round(NEVER)
+            quiet, still = world.now - self._changed, world.next_change() == NEVER
+            acted = self._round(NEVER)
             if not acted and reports.is_settled(self.keeper.view):
                 return True
-            if (
-                not acted
-                and quiet > LONGEST_PAUSE
-                and world.next_change() == NEVER
-                and reports.findings(self.keeper.view)
-            ):
+            if not acted and still and quiet > LONGEST_PAUSE and reports.findings(self.keeper.view):
                 return False
             require(
                 quiet < SILENT_SECONDS, "W4 reports what is stuck", [z.doing for z in self.keeper.view.zones]

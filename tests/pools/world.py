@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections import defaultdict
+from collections import Counter, defaultdict
+from itertools import combinations
 
 from ha_masters.node.contract.pools import Pools
 from tests.node.agent.workers.cluster import BOOT_SECONDS, Cluster, labels_of
@@ -75,6 +76,25 @@ class World(Cluster):
             for group, (pool, zone) in self.places.items()
             for template in {pool.template, self.groups[group]}
             if zone.ceiling
+        )
+
+    def is_overcommitted(self):
+        """Returns whether some pods request more CPU than all requested nodes have that would take them."""
+        wanted = {group: pool.template for group, (pool, zone) in self.places.items() if zone.ceiling}
+        cpus = {
+            group: self.places[group][1].ceiling * self.templates[each].cpu for group, each in wanted.items()
+        }
+        requests = Counter()
+        for pod in (each for each in self.pods() if each.node):
+            groups = [group for group, template in wanted.items() if self._would_take(group, template, pod)]
+            requests[frozenset(groups or [self.vms[pod.node].group])] += self.apps[pod.app].cpu
+        unions = (
+            frozenset().union(*some) for n in range(len(requests)) for some in combinations(requests, n + 1)
+        )
+        return any(
+            sum(cpu for groups, cpu in requests.items() if groups <= union)
+            > sum(cpus.get(each, 0) for each in union)
+            for union in unions
         )
 
     def _would_take(self, group, template, pod):
