@@ -61,6 +61,8 @@ def survey(engine: Engine, google: Google, scope: Scope, configured_project: str
         )
     intact = has_bucket and not (bucket.exists(END) or _partly_destroyed(history))
     members = (bucket.document(MEMBERS) or {}).get("members", ()) if intact else ()
+    # A cluster that has come up uses every resource with its names, so those of this state are part of it.
+    continued = name_taken and bool(found) and _has_served(bucket)
     serves, stores = (bool(scope.of(type_)) and not name_taken for type_ in (_CLOUD_CONTROLLER, DISKS))
     network_project = _network_project(scope) or names.project
     return Facts(
@@ -69,7 +71,7 @@ def survey(engine: Engine, google: Google, scope: Scope, configured_project: str
         {**found, **existing},
         name_taken,
         members=[each["name"] for each in members],
-        served=intact and bucket.exists(RETAINED),
+        served=continued or (intact and bucket.exists(RETAINED)),
         balancers=balancers(compute, names.project, network_project, names.worker_tag) if serves else (),
         volumes=compute.volume_disks(names.project, names.cluster) if stores else (),
         updates=[
@@ -105,6 +107,15 @@ def _is_taken(bucket: Bucket) -> bool:
     except OSError as error:
         if _is_denied(error):  # Bucket names are global.
             return True
+        raise
+
+
+def _has_served(bucket: Bucket) -> bool:
+    try:
+        return bucket.exists(RETAINED)
+    except OSError as error:
+        if _is_denied(error):
+            return False
         raise
 
 

@@ -120,6 +120,13 @@ def test_a_resource_that_was_recorded_without_outputs_is_deleted(stack, run):
     assert (run()[0], stack.project.docs) == (0, {})
 
 
+def test_a_state_from_before_the_bucket_does_not_delete_parts_of_the_finished_cluster(stack, run):
+    stack.up("bucket")
+    stack.copy().up()
+    status, said = run("--yes")
+    assert (status, stack.project.changed, "older than the cluster" in said) == (1, [], True)
+
+
 def test_a_vm_that_was_recreated_for_the_cluster_is_deleted(stack, run):
     stack.up()
     stack.project.create(VM, "a")
