@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from ha_masters.cli.adopt.google import Found
 from ha_masters.cli.adopt.provider_id import marked
+from ha_masters.cli.destroy.cloud import identity_of
 from ha_masters.cli.destroy.ownership import Owner, Period, activity, is_recreated
 from ha_masters.cli.destroy.scope import Resource, Scope, name_of
 from ha_masters.config.resource_names import Names
@@ -21,6 +22,7 @@ ACCOUNT = "gcp:serviceaccount/account:Account"
 BUCKET = "gcp:storage/bucket:Bucket"
 DISK = "gcp:compute/disk:Disk"
 _API_GATE = "pulumi-python:dynamic/ha-masters:ApiReady"
+_RECORD = "gcp:dns/recordSet:RecordSet"
 _REPLICA = "ha-masters:index:MasterReplica"
 _DISCARD = "To discard this state without deleting anything, run `pulumi stack rm --force`"
 
@@ -53,7 +55,8 @@ class Facts:
 @dataclass(frozen=True, slots=True)
 class Plan:
     """`unrecorded` and `foreign` are the candidates that exist: this stack's, and somebody else's. `has_bucket`: the
-    recorded bucket exists. `blockers` are the reasons to delete nothing, each with its remedy.
+    recorded bucket exists. `blockers` are the reasons to delete nothing, each with its remedy. `taken_over` are recorded DNS
+    records that have another address by now. They are only removed from the state.
     """
 
     scope: Scope
@@ -63,6 +66,7 @@ class Plan:
     foreign: Sequence[Resource]
     has_bucket: bool
     blockers: Sequence[str]
+    taken_over: Sequence[Resource] = ()
 
 
 def plan(scope: Scope, facts: Facts) -> Plan:
@@ -79,7 +83,15 @@ def plan(scope: Scope, facts: Facts) -> Plan:
     ]
     has_bucket = any(each["urn"] in found for each in scope.of(BUCKET))
     foreign = [each for each in existing if each not in unrecorded]
-    return Plan(scope, facts, owner, unrecorded, foreign, has_bucket, blockers)
+    return Plan(scope, facts, owner, unrecorded, foreign, has_bucket, blockers, [*_taken_over(scope, facts)])
+
+
+def _taken_over(scope: Scope, facts: Facts) -> Iterator[Resource]:
+    """The provider overwrites an existing record, so a successor with the same `api.dnsName` takes it."""
+    for each in scope.of(_RECORD):
+        identity, found = identity_of(each, facts.names.project), facts.found.get(each["urn"])
+        if found and identity and identity.agrees and not identity.agrees(found.doc):
+            yield each
 
 
 def _owner(scope: Scope, facts: Facts, existing: Sequence[Resource]) -> Owner:

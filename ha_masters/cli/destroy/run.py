@@ -89,7 +89,7 @@ def _carry_out(engine: Engine, google: Google, planned: Plan, state: State, say:
         _delete_unrecorded(cloud, planned, say)
 
     sweep()  # First, because they can keep recorded resources in use.
-    if (tidy := prepared(state, scope)) != state:
+    if (tidy := prepared(state, scope, planned.taken_over)) != state:
         engine.restore(tidy)
     if planned.has_bucket:
         bucket.write(END, {"cluster": scope.cluster})

@@ -111,15 +111,16 @@ def is_bookkeeping(resource: Resource) -> bool:
     )
 
 
-def prepared(state: State, scope: Scope) -> State:
+def prepared(state: State, scope: Scope, kept: Collection[Resource] = ()) -> State:
     """Returns the state from which Pulumi can delete the cluster in two steps. It equals `state` if nothing is to do.
 
     - Add-ons are forgotten. Pulumi does that too, but only in a step that deletes their cluster's root.
+    - The resources in `kept` are forgotten, so that they stay.
     - An interrupted replacement counts as finished, so that a refresh finds out whether the resource exists.
     - Pending operations are cleared if all are the cluster's. An import clears them in any case.
     """
     result = copy.deepcopy(state)
-    deployment, own, forgotten = result["deployment"], scope.urns, set[str]()
+    deployment, own, forgotten = result["deployment"], scope.urns, {each["urn"] for each in kept}
     for each in deployment["resources"]:
         if each["urn"] not in own:
             continue

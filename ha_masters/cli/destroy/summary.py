@@ -18,7 +18,7 @@ _OFFSITE = "ha-masters:index:OffsiteBackup"
 
 def deleted(plan: Plan) -> str:
     scope, project = plan.scope, plan.facts.names.project
-    existing = [each for each in scope.own if each["urn"] in plan.facts.found]
+    existing = [each for each in scope.own if each["urn"] in plan.facts.found and each not in plan.taken_over]
     lines = [f"This deletes the cluster {scope.cluster} in the project {project}:"]
     lines += _by_kind(existing, project) or ["  only entries of the Pulumi state"]
     if plan.unrecorded:
@@ -51,6 +51,8 @@ def _remaining(plan: Plan) -> Iterator[str]:
         yield "  Whatever add-ons created outside the cluster"
     if plan.facts.name_taken:
         yield f"  The bucket {names.bucket} and any cluster in it, which this stack didn't create"
+    for each in plan.taken_over:
+        yield f"  The DNS record {each['inputs']['name']}, which no longer has this cluster's address"
     if plan.foreign:
         yield "  Resources with the cluster's names that may be somebody else's:"
         yield from (f"  {line}" for line in _by_kind(plan.foreign, names.project))

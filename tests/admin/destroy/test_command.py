@@ -143,6 +143,19 @@ def test_other_resources_and_clusters_are_named_and_stay(stack, run):
     assert (status, stack.project.docs, [each["urn"] for each in stack.resources[1:]]) == (0, {}, kept)
 
 
+@pytest.mark.parametrize(("address", "stays"), [("203.0.113.2", False), ("203.0.113.9", True)])
+def test_a_dns_record_stays_if_a_successor_has_taken_it(stack, run, address, stays):
+    stack.up()
+    inputs = {"managedZone": "z", "name": "api.example.com.", "type": "A", "rrdatas": ["203.0.113.2"]}
+    record = add(stack, "api-dns", "gcp:dns/recordSet:RecordSet", "m1-b", inputs=inputs)
+    add(stack, "later", "ha-masters:index:Gate", "m1-b", dependencies=[record])
+    path = "projects/p/managedZones/z/rrsets/api.example.com./A"
+    stack.project.docs[path], stack.project.creators[path] = {"rrdatas": [address]}, "a"
+    status, said = run()
+    assert (status, stack.resources, list(stack.project.docs)) == (0, [], [path] * stays)
+    assert ("The DNS record api.example.com." in said, "RecordSet:" in said) == (stays, not stays)
+
+
 def test_add_ons_are_forgotten_and_not_deleted(stack, run, monkeypatch):
     stack.up()
     addon = add(stack, "web", ADDON_TYPE, "control-plane", deletedWith=entry(stack, "control-plane")["urn"])
