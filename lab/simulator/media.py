@@ -37,6 +37,8 @@ def parse(upload_type: str, content_type: str, body: bytes) -> Upload:
         return Upload(None, body, content_type or None)
     if upload_type != "multipart":
         raise bad_request(f"Invalid upload type: {upload_type}", "invalid")
+    # gcloud puts the boundary in single quotes: `transfer.py` in google/apitools.
+    content_type = re.sub(r"boundary='([^']*)'", r'boundary="\1"', content_type)
     head = f"Content-Type: {content_type}\r\n\r\n".encode()
     message = email.message_from_bytes(head + body, policy=email.policy.HTTP)
     boundary = message.get_boundary()

@@ -291,6 +291,15 @@ def test_a_part_without_its_type_is_taken(bucket, described, shown, served):
     assert (read.content, read.headers["content-type"]) == (media.encode(), served)
 
 
+def test_a_boundary_may_be_in_single_quotes_as_gcloud_sends_it(bucket):
+    boundary = "===============123=="
+    body = f'--{boundary}\n\n{{"name": "sent"}}\n--{boundary}\n\ntext\n--{boundary}--\n'
+    headers = {"Content-Type": f"multipart/related; boundary='{boundary}'"}
+    sent = http.post(bucket.media, params={"uploadType": "multipart"}, data=body.encode(), headers=headers)
+    assert sent.status_code == 200, sent.text
+    assert bucket.get("sent", alt="media").content == b"text"
+
+
 def test_what_a_retention_keeps_stays(simulator):
     kept = Bucket(simulator, "ha-kept", retentionPolicy={"retentionPeriod": "60"})
     assert kept.write("a").status_code == 200
