@@ -68,7 +68,7 @@ def cli(stack: str | None, cluster_name: str | None, as_json: bool, download: bo
 
 def _previewed(engine: Engine, found: Sequence[Line]) -> list[Line]:
     """Returns the preview's rejections that aren't `found` yet. Only the program knows its arguments, the stack's file,
-    its add-ons and the state's secrets.
+    its add-ons and the state's secrets. A preview that times out, or fails while Google can't be asked, shows nothing.
     """
     try:
         engine.preview()
@@ -78,7 +78,10 @@ def _previewed(engine: Engine, found: Sequence[Line]) -> list[Line]:
         paragraphs = (each.strip() for each in output.split("\n\n"))
         others = [each for each in paragraphs if each and not any(text in each for text in stops)]
         texts = [each.removeprefix("error: ").removesuffix(UNCHANGED).strip() for each in others]
-        return [Line("stop", "preview", each) for each in texts or ([] if stops else [str(error)])]
+        texts = texts or ([] if stops else [str(error)])
+        if not output.strip() or _mostly_unknown(found):
+            return [Line("unknown", "preview", each) for each in texts]
+        return [Line("stop", "preview", each) for each in texts]
     return [Line("ok", "preview", "`pulumi preview` accepts the stack.")]
 
 
@@ -122,12 +125,16 @@ def status(lines: Sequence[Line]) -> int:
     return 1 if "stop" in verdicts else 2 if "unknown" in verdicts else 0
 
 
+def _mostly_unknown(lines: Sequence[Line]) -> bool:
+    return sum(line.verdict == "unknown" for line in lines) > len(lines) / 2
+
+
 def _summary(lines: Sequence[Line]) -> str:
     stops = sum(line.verdict == "stop" for line in lines)
     unknown = sum(line.verdict == "unknown" for line in lines)
     if stops:
         return f"`pulumi up` would fail: {stops} of {len(lines)} checks found a problem."
-    if unknown > len(lines) / 2:
+    if _mostly_unknown(lines):
         return f"The project could not be checked: {unknown} of {len(lines)} checks failed. Fix their cause first."
     if unknown:
         return f"No known problem blocks `pulumi up`; {unknown} of {len(lines)} checks could not run."

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 import yaml
 
 from ha_masters.checks.preflight import Line
-from ha_masters.cli.check import ROLE, last_state, permissions, stack_config, status, table
+from ha_masters.cli.check import ROLE, _previewed, last_state, permissions, stack_config, status, table
+from ha_masters.cli.engine import EngineError
 from ha_masters.state.facts import Standing
 
 WELL = Line("ok", "zones", "europe-west1-b is up.")
@@ -47,6 +50,19 @@ SETTINGS = {
 def test_verdicts(lines: list[Line], code: int, last: str) -> None:
     assert status(lines) == code
     assert table(lines).splitlines()[-1] == last
+
+
+@pytest.mark.parametrize(
+    ("found", "error", "code"),
+    [
+        pytest.param([WELL, UNKNOWN], "pulumi preview:\nerror: Two masters.", 1, id="rejected"),
+        pytest.param([WELL], "pulumi preview: timed out after 900 s", 2, id="timed out"),
+        pytest.param([UNKNOWN], "pulumi preview:\nerror: invalid_grant", 2, id="Google can't be asked"),
+    ],
+)
+def test_a_preview_that_cannot_run_is_no_rejection(found, error, code):
+    engine = Mock(preview=Mock(side_effect=EngineError(error)))
+    assert status([*found, *_previewed(engine, found)]) == code
 
 
 def test_lines_stand_in_columns() -> None:
