@@ -1,13 +1,18 @@
-"""A real API server rejects what the agent says a webhook without pods covers."""
+"""A real API server rejects what the agent says a webhook without pods covers, until the printed command is run."""
 
+import shlex
+import subprocess
 from datetime import UTC, datetime
 
 import pytest
 
+from ha_masters.gates.verdicts.webhooks import fail_open
 from ha_masters.lab.toolchain.kubernetes import ensure
 from ha_masters.node.agent.kubernetes.apiserver_client import ApiserverClient
 from ha_masters.node.agent.kubernetes.webhooks import closed_webhooks, has_ready_pod
 from ha_masters.node.contract.webhooks import NODES, OWN_PODS, SYSTEM
+from ha_masters.node.host import paths
+from ha_masters.node.host.files import under
 from ha_masters.node.host.web import WebError
 from tests.node.agent.kubernetes.master import PODS, serving
 from tests.node.agent.kubernetes.webhook_cases import CASES, NAME, SERVICE, configuration, rule, webhook
@@ -38,10 +43,23 @@ def rejection(client, path, body):
     return ""
 
 
+def run(command, programs, replica):
+    own = "apiserver-kubelet-client"
+    files = {
+        "certificate-authority": "ca.crt",
+        "client-certificate": f"{own}.crt",
+        "client-key": f"{own}.key",
+    }
+    flags = [f"--{flag}={under(replica.root, paths.secret(name))}" for flag, name in files.items()]
+    words = [*shlex.split(command), f"--server={replica.machine().api_url}", *flags]
+    subprocess.run(words, env={"PATH": str(programs), "HOME": str(replica.root)}, check=True, timeout=60)
+
+
 def test_the_agent_matches_requests_as_the_api_server_does(world):
     world.ask_for("m1-b")
     replica = world.replica("m1-b")
-    serving(world, replica, ensure("kubernetes", only=PODS))
+    programs = ensure("kubernetes", only=(*PODS, "kubectl"))
+    serving(world, replica, programs)
     client = ApiserverClient(replica.machine(), replica.root)
     client.create("/api/v1/namespaces", {"metadata": {"name": "policy"}})
     client.create("/api/v1/nodes", {"metadata": {"name": "old"}})
@@ -65,3 +83,9 @@ def test_the_agent_matches_requests_as_the_api_server_does(world):
             if any(NAME in rejection(client, *request) for request in requests)
         )
         assert (case, closed_webhooks(client.get)[0].covers) == (case, rejected)
+
+    client.apply(configuration(webhook(rule("*/*"))))
+    world.wait("all requests fail", lambda: all(NAME in rejection(client, *request) for request in every))
+    run(fail_open(closed_webhooks(client.get)), programs, replica)
+    world.wait("all requests pass again", lambda: not any(rejection(client, *request) for request in every))
+    assert closed_webhooks(client.get) == ()
