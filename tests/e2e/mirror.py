@@ -53,6 +53,19 @@ class Mirror:
             },
         }
 
+    def with_kubelet(self, file: Path) -> dict[str, Any]:
+        """Returns `artifacts` that change only the kubelet. The machines have the images already, so the small archive
+        of `pause` stands in for each.
+        """
+        pause = self._image(_pause())
+        tags = {**dict.fromkeys(PROGRAMS, f"v{KUBERNETES}"), "etcd": ETCD}
+        images = {name: pause | {"reference": f"ha-masters.local/{name}:{tag}"} for name, tag in tags.items()}
+        return {
+            "mirror": f"gs://{BUCKET}/{PREFIX}",
+            "kubelet": {"path": file.name, "sha256": self._file(file.name, lambda: file)},
+            "images": {**images, "pause": pause},
+        }
+
     def admit_workers(self) -> None:
         url = f"{self.endpoint}/storage/v1/b/{BUCKET}/iam"
         policy = requests.get(url, params={"optionsRequestedPolicyVersion": 3}, timeout=30).json()
