@@ -119,11 +119,12 @@ class Place:
         return sorted(machines, key=self._order)
 
     def _order(self, machine: Machine) -> tuple[bool | int | str, ...]:
+        unread = machine.name in self.seen.nodes and not self.seen.knows_pods(machine.name)
         return (
             self.ready(machine),
             not self.draining(machine),
             not self.suspect(machine),
-            machine.name in self.seen.claims,
+            machine.name in self.seen.claims or unread,  # A node that wasn't read may have one too.
             self.usable(machine),
             not self.seen.knows_pods(machine.name),
             sum(not pod.kept for pod in self.seen.on(machine.name)),

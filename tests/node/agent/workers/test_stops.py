@@ -9,6 +9,7 @@ import pytest
 
 from ha_masters.node.agent.workers.local_volumes import LocalClaim, local_claims
 from ha_masters.node.planner.pools.ledger import Ledger, Wait, Workload
+from ha_masters.node.planner.pools.reads import CANDIDATES
 from tests.node.agent.api_objects import volume
 from tests.node.agent.workers.cluster import POOL
 from tests.node.agent.workers.rollout import TIMEOUT, Rollout
@@ -197,3 +198,11 @@ def test_the_ledger_can_be_exchanged_with_the_previous_release():
     assert wait["workloads"][0].pop("apiVersion") == ""
     assert wait["workloads"] == [{"id": ["a", "StatefulSet", "db", "db"], "ready": 2}]
     assert Ledger.parse(json.dumps({"waits": [wait]})) == Ledger(ledger.waits)
+
+
+def test_a_large_zone_shrinks_although_every_node_has_a_local_volume():
+    rollout = Rollout(CANDIDATES + 1)
+    rollout.cluster.deploy("db", CANDIDATES + 1, rollout.old, kind="StatefulSet", volume="local")
+    rollout.change(size=CANDIDATES)
+    rollout.run(LONG, until_settled=True)
+    assert len(rollout.cluster.deleted) == 1
