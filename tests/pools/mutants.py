@@ -110,7 +110,7 @@ MUTANTS = {
         repair.next_repairs, "each.name in seen.nodes", "True", "W6 successor", 241
     ),
     "a cancelled repair keeps a successor that hasn't joined": Mutant(
-        Place._order, "self.ready(machine),", "", "W6 keeps nodes", 135
+        Place._order, "self.ready(machine) or ", "", "W6 keeps nodes", 135
     ),
     "repair has no daily limit": Mutant(repair.no_repair, "len(ledger.repairs) >= limit", "False", "", 245),
     "repair counts time that wasn't observed": Mutant(

@@ -110,7 +110,8 @@ class Place:
     def ranked(self) -> list[Machine]:
         """All machines in the order in which they would go: a broken one, old ones, then current ones. Among the latter two,
         those that aren't Ready come first, then those that are being drained, suspects, those without local volumes,
-        cordoned ones, and those with the fewest pods.
+        cordoned ones, and those with the fewest pods. A node with a local volume never takes over from one that is being
+        drained, because it may be NotReady for a moment only.
         """
         old = [each for each in self.old if not self.broken(each)]
         return [*filter(self.broken, self.live), *self._sorted(old), *self._sorted(self.current)]
@@ -118,10 +119,14 @@ class Place:
     def _sorted(self, machines: Iterable[Machine]) -> list[Machine]:
         return sorted(machines, key=self._order)
 
+    @cached_property
+    def _has_drain(self) -> bool:
+        return any(map(self.draining, self.live))
+
     def _order(self, machine: Machine) -> tuple[bool | int | str, ...]:
         unread = machine.name in self.seen.nodes and not self.seen.knows_pods(machine.name)
         return (
-            self.ready(machine),
+            self.ready(machine) or (self.keeps_data(machine) and self._has_drain),
             not self.draining(machine),
             not self.suspect(machine),
             machine.name in self.seen.claims or unread,  # A node that wasn't read may have one too.

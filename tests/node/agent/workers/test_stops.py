@@ -206,3 +206,20 @@ def test_a_large_zone_shrinks_although_every_node_has_a_local_volume():
     rollout.change(size=CANDIDATES)
     rollout.run(LONG, until_settled=True)
     assert len(rollout.cluster.deleted) == 1
+
+
+def test_a_cancelled_repair_does_not_cost_another_node_its_local_volume():
+    rollout = Rollout(2, repair_after_seconds=60, drain_timeout_seconds=600)
+    cluster, (data, other) = rollout.cluster, rollout.old
+    cluster.deploy("db", 1, [data], kind="StatefulSet", volume="local")
+    cluster.deploy("shop", 1, [other], budget=0)
+    cluster.vms[other].frozen = True
+    rollout.run(150)
+    cluster.vms[other].frozen = False
+    rollout.run(10)
+    assert cluster.cordoned() == [other]
+    cluster.vms[data].frozen = True
+    rollout.run(30)
+    cluster.vms[data].frozen, cluster.apps["shop"].budget = False, None
+    rollout.finish()
+    assert (cluster.deleted, cluster.ready("db")) == ([other], 1)
