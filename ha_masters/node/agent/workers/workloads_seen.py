@@ -61,6 +61,7 @@ def count(workloads: Collection[Workload], client: ApiserverClient) -> dict[Work
                     before.coupled or _coupled(document["spec"]),
                     before.reason or reason,
                     exact=False,
+                    scheduled=before.scheduled + bool(pod.node),
                 )
     for workload, counted in found.items():
         if (wanted := _wanted(workload, counted.wanted, client)) is not None:

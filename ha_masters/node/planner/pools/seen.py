@@ -159,6 +159,7 @@ class Replicas:
       pods may stay Pending until it is deleted.
     - `reason`: why one of them isn't ready. It is only read when the wait for them is overdue.
     - `exact`: the controller says how many pods it wants. Otherwise `wanted` is the number that exist.
+    - `scheduled`: how many have a node. It is 0 unless the pods themselves were counted.
     """
 
     wanted: int = 0
@@ -166,6 +167,7 @@ class Replicas:
     coupled: bool = False
     reason: str = ""
     exact: bool = True
+    scheduled: int = 0
 
     def needed(self, before: int) -> int:
         """Returns how many of `before` pods have to be ready. A workload that was scaled down or deleted needs fewer."""

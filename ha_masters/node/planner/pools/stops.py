@@ -1,7 +1,7 @@
 """Stops a rollout before it takes a pod's only place or a local volume, and keeps it stopped until the cause is gone.
 
 A pod may be absent for a while, as when a StatefulSet recreates it. So its workload is entered in the ledger, and is only
-taken out when its pods are seen with a place, or are all ready elsewhere, or are no longer wanted.
+taken out when its pods are seen with a place, or all have another node, or are no longer wanted.
 """
 
 from __future__ import annotations
@@ -58,7 +58,8 @@ def _held(node: str, found: Stranded | None, seen: Seen) -> dict[Workload, int]:
     for workload in sorted((stranded | before.keys()) - placed):
         replicas = seen.workloads.get(workload)
         wanted = max(before.get(workload, 0), replicas.wanted if replicas else 0)
-        if workload in stranded or replicas is None or not replicas.recovered(wanted):
+        moved = replicas and max(replicas.ready, replicas.scheduled) >= replicas.needed(wanted)
+        if workload in stranded or not moved:
             held[workload] = wanted
     return held
 

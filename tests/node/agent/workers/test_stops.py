@@ -223,3 +223,14 @@ def test_a_cancelled_repair_does_not_cost_another_node_its_local_volume():
     cluster.vms[data].frozen, cluster.apps["shop"].budget = False, None
     rollout.finish()
     assert (cluster.deleted, cluster.ready("db")) == ([other], 1)
+
+
+@pytest.mark.parametrize("kind", ["StatefulSet", "Queue"])
+def test_a_stopped_rollout_resumes_when_a_crashing_pod_has_moved(kind):
+    rollout, cluster = stopped(TAINTED, kind=kind)
+    [pod] = cluster.of["db"].values()
+    cluster.terminate(pod)
+    cluster.apps["db"].tolerates = cluster.apps["db"].fails = True
+    cluster.nodes[pod.node]["spec"]["unschedulable"] = True
+    rollout.run(LONG, until_settled=True)
+    assert cluster.deleted == rollout.old, rollout.zone
