@@ -31,7 +31,7 @@ def local_claims(volumes: Iterable[Object], nodes: Container[str]) -> Iterator[L
     """
     for volume in volumes:
         spec = volume.get("spec") or {}
-        terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+        terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or []
         if len(terms) != 1 or (volume.get("status") or {}).get("phase") != "Bound":
             continue
         namespace, name = ((spec.get("claimRef") or {}).get(key, "") for key in ("namespace", "name"))
