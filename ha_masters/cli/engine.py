@@ -180,7 +180,8 @@ class Engine:
         command = self._words(*arguments)
         done = self._finished(command, {})
         if done.returncode:
-            raise EngineError(f"{' '.join(command)}:\n{done.stdout}{done.stderr}")
+            shown = "" if "--show-secrets" in arguments else done.stdout
+            raise EngineError(f"{' '.join(command)}:\n{shown}{done.stderr}")
         if done.stderr:
             print(done.stderr, end="", file=sys.stderr)
         return done.stdout

@@ -40,3 +40,12 @@ def test_a_rejected_preview_reports_its_errors_and_not_its_json(tmp_path, monkey
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     with pytest.raises(EngineError, match=r"never:\nin use$"):
         Engine("prod").preview()
+
+
+def test_a_failed_export_does_not_repeat_the_secrets_that_it_printed(tmp_path, monkeypatch):
+    (tmp_path / "pulumi").write_text("#!/bin/sh\necho 'PRIVATE KEY'\necho 'error: disk full' >&2\nexit 1\n")
+    (tmp_path / "pulumi").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    with pytest.raises(EngineError, match="disk full") as failure:
+        Engine("prod").export(show_secrets=True)
+    assert "PRIVATE KEY" not in str(failure.value)
