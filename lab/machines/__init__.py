@@ -2,6 +2,7 @@
 
 host.py              whether this computer can run machines, and what is to be installed on it
 image/               the root that they share, built once: Debian, containerd, the kubelet, the control plane's images
+boot_image.py        the image that machines boot: that one, or one with downloaded programs
 trixie.py            the same root on Debian 13, built on first use
 bare/                the other one, Debian as Google has it, and what its first boot fetches
 fleet.py             all VMs of one simulator: what the API says of them becomes so
