@@ -41,9 +41,9 @@ def next_repairs(places: Sequence[Place], seen: Seen, now: float) -> Ledger:
     before, time = seen.ledger, int(now)
     unready = [(at, each) for at in places for each in at.live if not each.problem and not at.ready(each)]
     known = before.unready if abs(now - before.observed) <= GAP_SECONDS else {}
-    since = {
-        name: when for name, when in known.items() if _group(name) in seen.unseen and not _ready(name, seen)
-    }
+    # In a zone that can't be read, the Nodes still tell which machines are unready.
+    hidden = [name for name in (*known, *seen.nodes) if _group(name) in seen.unseen] if seen.unseen else []
+    since = {name: known.get(name, time) for name in hidden if not _ready(name, seen)}
     lasting = Counter({_CLUSTER: len(since)})
     for place, machine in unready:
         since[machine.name] = known.get(machine.name, time)

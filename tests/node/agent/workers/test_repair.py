@@ -153,3 +153,13 @@ def test_a_repair_that_needs_no_successor_does_not_block_the_next():
     rollout.change(size=19)
     rollout.run(2 * TIMEOUT)
     assert set(rollout.cluster.deleted) & set(rollout.old) == set(rollout.old[:2])
+
+
+def test_a_node_that_fails_while_its_group_cannot_be_read_is_reported_afterwards():
+    rollout = Rollout(2, most=3)
+    rollout.api.refuses = "instanceGroupManagers"
+    rollout.cluster.vms[rollout.old[0]].frozen = True
+    rollout.run(200)
+    rollout.api.refuses = ""
+    rollout.run(1)
+    assert [(each.name, each.seconds >= 200) for each in rollout.zone.unready] == [(rollout.old[0], True)]
