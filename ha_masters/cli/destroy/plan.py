@@ -15,7 +15,7 @@ from ha_masters.gates import verdicts
 from ha_masters.google.balancer import Balancer
 from ha_masters.google.references import last_name
 from ha_masters.google.volumes import VolumeDisk
-from ha_masters.state.clusters import Urn
+from ha_masters.state.clusters import STASH, Urn
 from ha_masters.wording import listed
 
 ACCOUNT = "gcp:serviceaccount/account:Account"
@@ -24,6 +24,7 @@ DISK = "gcp:compute/disk:Disk"
 _API_GATE = "pulumi-python:dynamic/ha-masters:ApiReady"
 _RECORD = "gcp:dns/recordSet:RecordSet"
 _REPLICA = "ha-masters:index:MasterReplica"
+_PROTECTED_BY_DEFAULT = (BUCKET, STASH, "gcp:compute/address:", "pulumi-python:dynamic/ha-masters:", "tls:")
 _DISCARD = "To discard this state without deleting anything, run `pulumi stack rm --force`"
 
 
@@ -138,8 +139,12 @@ def _protected(scope: Scope) -> Iterator[str]:
     """The confirmation lifts the protection that every cluster has. One that the user has asked for stays."""
     if any(each.get("retainOnDelete") for each in (scope.root, *scope.of(BUCKET), *scope.of(DISK))):
         yield "The cluster is declared with `retain_on_delete`. Remove that option and run `pulumi up` first."
-    addons = [each for each in scope.own if Urn.parse(each["urn"]).in_addon]
-    if protected := [each for each in (scope.root, *scope.of(DISK), *addons) if each.get("protect")]:
+    asked_for = (
+        each
+        for each in scope.own
+        if not each["type"].startswith(_PROTECTED_BY_DEFAULT) or Urn.parse(each["urn"]).in_addon
+    )
+    if protected := [each for each in asked_for if each.get("protect")]:
         urns = " ".join(f"'{each['urn']}'" for each in protected)
         yield (
             "etcd.dataDiskProtection or the option `protect` prevents the deletion of "

@@ -88,6 +88,7 @@ def older(stack):
         (lambda stack: stack.project.docs[VM].update(deletionProtection=True), "--no-deletion-protection"),
         (lambda stack: entry(stack, "data").update(protect=True), "pulumi state unprotect 'urn:"),
         (lambda stack: entry(stack, "control-plane").update(protect=True), "pulumi state unprotect 'urn:"),
+        (lambda stack: entry(stack, "vm").update(protect=True), "pulumi state unprotect 'urn:"),
         (lambda stack: entry(stack, "bucket").update(retainOnDelete=True), "retain_on_delete"),
         (
             lambda stack: add(stack, "mine", dependencies=[entry(stack, "vm")["urn"]]),
