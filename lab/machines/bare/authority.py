@@ -1,4 +1,8 @@
-"""An authority of the lab's own, which vouches for the sites that bare machines fetch from. Their image trusts it."""
+"""An authority of the lab's own, which vouches for the sites that bare machines fetch from. Their image trusts it.
+
+Debian 13's Python verifies strictly (`ssl.VERIFY_X509_STRICT`), so certificates need key identifiers, and the CA
+a key usage.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,17 @@ from cryptography.x509.oid import NameOID
 CERTIFICATE, KEY = "authority.crt", "authority.key"
 _YEARS = timedelta(days=3650)
 _DAY = timedelta(days=1)
+_SIGNS_CERTIFICATES = x509.KeyUsage(
+    digital_signature=False,
+    content_commitment=False,
+    key_encipherment=False,
+    data_encipherment=False,
+    key_agreement=False,
+    key_cert_sign=True,
+    crl_sign=False,
+    encipher_only=False,
+    decipher_only=False,
+)
 
 
 def make(folder: Path) -> Path:
@@ -23,6 +38,8 @@ def make(folder: Path) -> Path:
     signed = (
         _begun(name, name, key.public_key(), _YEARS)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
+        .add_extension(_SIGNS_CERTIFICATES, critical=True)
+        .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
         .sign(key, hashes.SHA256())
     )
     _write(folder / KEY, key)
@@ -39,6 +56,9 @@ def issue(folder: Path, names: Iterable[str], into: Path) -> tuple[Path, Path]:
     signed = (
         _begun(_name("the lab's internet"), own.subject, key.public_key(), _YEARS)
         .add_extension(x509.SubjectAlternativeName([x509.DNSName(each) for each in names]), critical=False)
+        .add_extension(
+            x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.public_key()), critical=False
+        )
         .sign(signer, hashes.SHA256())
     )
     _write(into / "site.key", key)

@@ -104,7 +104,8 @@ def ensure(progress: Progress = print) -> Image:
 
 
 def _key() -> str:
-    parts = repr((SUITE, PACKAGES, _FILES)) + Path(root.__file__).read_text() + _GUEST_AGENT.read_text()
+    sources = (Path(root.__file__), Path(authority.__file__), _GUEST_AGENT)
+    parts = repr((SUITE, PACKAGES, _FILES)) + "".join(each.read_text() for each in sources)
     return hashlib.sha256(parts.encode()).hexdigest()[:16]
 
 
