@@ -47,8 +47,9 @@ def three_ready() -> None:
     """New clusters of ours and of kubeadm's in turns, each in a lab of its own."""
     turns = [(*_first_up(), _kubeadm_install()) for _ in range(FIRST_UPDATES)]
     titles = ("up to three Ready masters", "  of it since the first VM, as kubeadm is timed", "kubeadm")
-    ours, _, theirs = map(_median, titles, zip(*turns, strict=True))
-    print(f"three Ready masters: {ours / theirs:.2f} of kubeadm's time; aim: 0.7\n")
+    _, ours, theirs = map(_median, titles, zip(*turns, strict=True))
+    print(f"three Ready masters from the first VM: {ours / theirs:.2f} of kubeadm's time; aim: 0.65")
+    print(f"the slowest run: {max(turn[1] for turn in turns) / ours:.2f} times the median; aim: 1.5\n")
 
 
 def _first_up() -> tuple[float, float]:
