@@ -53,13 +53,13 @@ def test_a_recovery_names_the_webhook_and_ends_with_its_worker(tmp_path):
         [unchanged] = life.get("validatingwebhookconfiguration/engine")["webhooks"]
         assert unchanged["failurePolicy"] == "Fail"
         life.kubectl(*shlex.split(fail_open)[1:])
-        until("the status is free of the webhook", lambda: not _reported(life), 60, life.statuses)
+        until("the status is free of the webhook", lambda: CONFIGURATION not in _status(life), 60)
         life.stack.run("up", "--yes", "--skip-preview")
         life.nodes_number(2, 180)
         _wait_for_pod(life)
         life.kubectl(*shlex.split(fail_closed)[1:])
-        until("the webhook is reported again", lambda: _reported(life), 60, life.statuses)
-        assert not _reported(life)[0]["down"]
+        warning = f"{CONFIGURATION} has failurePolicy Fail and covers Nodes"
+        until("the webhook is only a warning", lambda: warning in _status(life), 60, lambda: _status(life))
 
 
 def _back_up_with_webhook(life):
