@@ -86,6 +86,9 @@ MUTANTS = {
     "only nodes of the abandoned template may go": Mutant(
         Starts._fails_on, "node in self._overdue", "False", "settles", 2947
     ),
+    "a revert waits for pods that fail on a remaining bad node": Mutant(
+        Starts._serves, "return any(", "return True or any(", "settles", 8618
+    ),
     "two drains share a workload": Mutant(
         recovery._observed, "workload not in taken", "True", "W1 waits", 1855
     ),

@@ -121,7 +121,7 @@ class Referee:
             others = ({each.group for each in pool.zones} | self.vacated) - {zone.group}
             short = sorted(filter(self._lacks_nodes, others))
             require(not short, "W1 one zone at a time", f"{short} lack nodes")
-        if self.replaces(node):
+        if self.replaces(node) and not world.kind(node).breaks:  # Only its replacement lets pods recover.
             owed = {where for _, where in self.evicted if where.split("-")[1] == pool.name} - {node}
             fits = len(owed) < pool.max_surge + pool.max_unavailable and all(map(zone.has, owed))
             require(fits, "W1 waits for recovery", f"the pods of {sorted(owed)} aren't ready again")

@@ -99,6 +99,8 @@ class Starts:
                 abandoned = place.abandoned(wait)
                 if abandoned and (place.suspect(machine) or self._fails_on(machine, node)):
                     continue  # Its replacement is the way to recover.
+                if self._fails_on(machine, node) and not self._serves(machine):
+                    continue  # It may be left from a bad template, and its drain costs no ready pod.
                 if abandoned or node in self._overdue or wait.group != place.zone.group:
                     return f"waiting for the workloads of {node} to be ready again"
                 slots.add(node)
@@ -122,6 +124,9 @@ class Starts:
         """Returns whether a pod that is overdue after the drain of `node` is on this machine, whatever its template."""
         unready = {pod.serves for pod in self._seen.on(machine.name) if not pod.ready}
         return node in self._overdue and not unready.isdisjoint(self._waits[node].ready)
+
+    def _serves(self, machine: Machine) -> bool:
+        return any(pod.ready for pod in remaining(machine, self._seen))
 
     def _uses(self, machine: Machine) -> tuple[Counter[str], set[Workload]]:
         """Returns the evictions that the machine's drain still needs, by budget, and its workloads that have no budget."""
