@@ -72,7 +72,8 @@ checks:
   has: AlwaysPullImages
   why: >-
     A pod then couldn't start while its registry is down, even on a node that has the image. To require it, set
-    `api.enableAdmissionPlugins: [AlwaysPullImages]`.
+    `api.enableAdmissionPlugins: [AlwaysPullImages]`, but not with `artifacts.from: image`: no registry has those
+    base add-ons.
 - {id: 1.2.12, of: master, title: "ServiceAccount admission is on", flag: kube-apiserver disable-admission-plugins, lacks: ServiceAccount}
 - {id: 1.2.13, of: master, title: "NamespaceLifecycle admission is on", flag: kube-apiserver disable-admission-plugins, lacks: NamespaceLifecycle}
 - {id: 1.2.14, of: master, title: "NodeRestriction admission is on", flag: kube-apiserver enable-admission-plugins, has: NodeRestriction}

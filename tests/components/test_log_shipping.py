@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 from itertools import count
+from types import SimpleNamespace
 from typing import Any
 from unittest.mock import MagicMock
 
@@ -17,7 +17,7 @@ from ha_masters.checks.preflight import grants, project
 from ha_masters.checks.preflight.program import made
 from ha_masters.components.log_shipping import ROLE
 from ha_masters.config import ConfigErrors, StackConfig, parse
-from ha_masters.gates import checks, wait
+from ha_masters.gates import checks
 from ha_masters.gates.wait import GateClosedError
 from ha_masters.google.provider_config import ProviderConfig
 from ha_masters.node.contract.logs import LogDestination, LogsView
@@ -88,8 +88,9 @@ def delete_vm(monkeypatch: pytest.MonkeyPatch, polls_behind: int, masters: tuple
     reader.compute.machine.return_value, reader.compute.machines.return_value = RUNNING, {}
     monkeypatch.setattr(checks, "_reader", lambda _: reader)
     monkeypatch.delenv(checks.DEADLINE_VARIABLE, raising=False)
-    clock = count(step=10).__next__
-    monkeypatch.setattr(checks, "until_open", partial(wait.until_open, clock=clock, pause=lambda _: None))
+    monkeypatch.setattr(
+        checks, "time", SimpleNamespace(monotonic=count(step=10).__next__, sleep=lambda _: None)
+    )
     props = {"bucket": "b", "replica": "m1-b", "project": "p", "zone": "b", "instance": "dev-m1-b"}
     checks.let_go("machine-guard", props, ProviderConfig.read({"accessToken": "token"}.get))
     return next(polls) - 1

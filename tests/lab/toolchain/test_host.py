@@ -167,11 +167,11 @@ def test_a_program_that_nobody_waits_for_is_ended() -> None:
 
 
 def test_a_program_is_interrupted_as_by_pulumis_host_and_then_killed(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(child, "GRACE_SECONDS", 0.6)
+    monkeypatch.setattr(child, "GRACE_SECONDS", 2.0)
     program = """
-import signal, time
-signal.signal(signal.SIGINT, lambda *_: print("interrupted", flush=True))
-print("ready", flush=True)
+import os, signal, time
+signal.signal(signal.SIGINT, lambda *_: os.write(1, b"interrupted\\n"))
+os.write(1, b"ready\\n")
 time.sleep(60)
 """
     pieces = stream([sys.executable, "-c", program], "", os.environ, lambda: True)
