@@ -81,16 +81,16 @@ def test_the_status_reports_a_lasting_lag(view: LogsView, findings: tuple[str, .
 
 
 def delete_vm(monkeypatch: pytest.MonkeyPatch, polls_behind: int, masters: tuple[str, ...] = THREE) -> int:
-    """Runs the guard of m1-b's VM on a clock that moves 10 s at each reading. Returns how often it polled."""
+    """Runs the guard of m1-b's VM on a clock that moves 10 s at each pause. Returns how often it polled."""
     seen, polls = cluster(*masters), count(1)
     lagging = replace(seen, fresh={**seen.fresh, "m1-b": replace(seen.fresh["m1-b"], logs=BEHIND)})
     reader = MagicMock(cluster=lambda _: lagging if next(polls) <= polls_behind else seen)
     reader.compute.machine.return_value, reader.compute.machines.return_value = RUNNING, {}
     monkeypatch.setattr(checks, "_reader", lambda _: reader)
     monkeypatch.delenv(checks.DEADLINE_VARIABLE, raising=False)
-    monkeypatch.setattr(
-        checks, "time", SimpleNamespace(monotonic=count(step=10).__next__, sleep=lambda _: None)
-    )
+    pauses: list[float] = []
+    clock = SimpleNamespace(monotonic=lambda: 10 * len(pauses), sleep=pauses.append)
+    monkeypatch.setattr(checks, "time", clock)
     props = {"bucket": "b", "replica": "m1-b", "project": "p", "zone": "b", "instance": "dev-m1-b"}
     checks.let_go("machine-guard", props, ProviderConfig.read({"accessToken": "token"}.get))
     return next(polls) - 1
