@@ -23,13 +23,16 @@ def test_a_pool_cut_off_from_the_api_keeps_its_vms(tmp_path):
             [status] = life.statuses().values()
             return next(iter(status["pools"]["zones"]), {})
 
+        def running():
+            return {name: each["pid"] for name, each in life.machines().items()}
+
         def outlasted():
             seconds = [each["seconds"] for each in zone().get("unready", ())]
-            return life.machines() != machines or min(seconds, default=0) >= REPAIRED_SECONDS
+            return running() != machines or min(seconds, default=0) >= REPAIRED_SECONDS
 
         life.stack.config["metricsServer"] = False
         life.up(ONE, pools=[POOL])
-        machines, master = life.machines(), vm(ONE[0])
+        machines, master = running(), vm(ONE[0])
         workers = sorted(machines.keys() - {master})
         assert len(workers) == 2
 
@@ -38,11 +41,11 @@ def test_a_pool_cut_off_from_the_api_keeps_its_vms(tmp_path):
         until(
             "the workers are NotReady for longer than a repair takes", outlasted, 2 * REPAIRED_SECONDS, zone
         )
-        assert life.machines() == machines
+        assert running() == machines
         assert "too many nodes are unready at once" in zone()["noRepair"]
         assert not any(each["spec"].get("unschedulable") for each in life.get("nodes")["items"])
 
         for name in workers:
             life.fault(name, "heal")
         life.nodes_ready([master, *workers])
-        assert life.machines() == machines
+        assert running() == machines
