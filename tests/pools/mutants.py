@@ -87,7 +87,10 @@ MUTANTS = {
         Starts._fails_on, "node in self._overdue", "False", "settles", 2947
     ),
     "a revert waits for pods that fail on a remaining bad node": Mutant(
-        Starts._serves, "return any(", "return True or any(", "settles", 8618
+        Starts._is_leftover, "return third", "return False", "settles", 8618
+    ),
+    "any old node with a failing pod may go": Mutant(
+        Starts._is_leftover, "return third and", "return", "W1 waits", 10245
     ),
     "two drains share a workload": Mutant(
         recovery._observed, "workload not in taken", "True", "W1 waits", 1855

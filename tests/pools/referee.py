@@ -37,12 +37,13 @@ class Referee:
     - `stopped`: the workloads and nodes for which a rollout was reported as stopped.
     - `promised`: the workloads that the last preview promised not to evict.
     - `vacated`: groups that a replacement has left with fewer nodes than their size.
+    - `templates`: those of the nodes that were cordoned.
     - `repaired`: by pool, the group that last lost a node with pods, and since when that node was NotReady.
     """
 
     def __init__(self, world):
         self.world, self.evicted, self.stopped, self.promised = world, {}, set(), set()
-        self.vacated, self.repaired, self.repairs = set(), {}, 0
+        self.vacated, self.repaired, self.repairs, self.templates = set(), {}, 0, {}
         self.observing_since = self.observed = self.edited_at = world.now
 
     def edited(self, pools):
@@ -121,8 +122,12 @@ class Referee:
             others = ({each.group for each in pool.zones} | self.vacated) - {zone.group}
             short = sorted(filter(self._lacks_nodes, others))
             require(not short, "W1 one zone at a time", f"{short} lack nodes")
-        if self.replaces(node) and not world.kind(node).breaks:  # Only its replacement lets pods recover.
+        self.templates[node] = world.vms[node].template
+        if self.replaces(node):
             owed = {where for _, where in self.evicted if where.split("-")[1] == pool.name} - {node}
+            if not any(world.is_ready(pod) for pod in world.pods() if pod.node == node):
+                # The nodes that have to stay are those like the one on which the pods were ready.
+                owed = {where for where in owed if self.templates.get(where) in (None, self.templates[node])}
             fits = len(owed) < pool.max_surge + pool.max_unavailable and all(map(zone.has, owed))
             require(fits, "W1 waits for recovery", f"the pods of {sorted(owed)} aren't ready again")
 

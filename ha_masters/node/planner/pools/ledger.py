@@ -35,13 +35,15 @@ class Workload(NamedTuple):
 class Wait:
     """Workloads that are evicted from a node of `group`, with their number of ready pods before that.
 
-    `template` is the one that the rollout was heading for. The deadline counts from `since`.
+    `template` is the one that the rollout was heading for. `former` is that of the drained node. The deadline counts
+    from `since`.
     """
 
     group: str
     template: str
     since: int
     ready: Mapping[Workload, int]
+    former: str = ""
 
 
 @dataclass(frozen=True)
@@ -81,6 +83,7 @@ class Ledger:
                 "group": wait.group,
                 "template": wait.template,
                 "since": wait.since,
+                "former": wait.former,
                 "workloads": _of_counts(wait.ready),
             }
             for node, wait in self.waits.items()
@@ -127,7 +130,9 @@ def _times(said: Reported, key: str) -> dict[str, int]:
 
 
 def _wait(said: Reported) -> Wait:
-    return Wait(said.text("group"), said.text("template"), said.number("since"), _counts(said))
+    return Wait(
+        said.text("group"), said.text("template"), said.number("since"), _counts(said), said.text("former")
+    )
 
 
 def _of_counts(counts: Mapping[Workload, int]) -> list[dict[str, object]]:

@@ -47,7 +47,9 @@ def next_waits(places: Sequence[Place], seen: Seen, now: float) -> dict[str, Wai
         draining = {machine.name: machine for machine in place.drains if place.protected(machine)}
         mine = {node: wait for node, wait in seen.ledger.waits.items() if wait.group == place.zone.group}
         for node in sorted(draining.keys() | mine.keys()):
-            wait = mine.get(node) or Wait(place.zone.group, place.pool.template, int(now), {})
+            wait = mine.get(node) or Wait(
+                place.zone.group, place.pool.template, int(now), {}, draining[node].template
+            )
             if place.abandoned(wait) and not any(each.old for each in pool):
                 continue  # The revert is complete.
             if node not in draining or seen.knows_pods(node):

@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from ha_masters.node.contract.pools import Pools
+from ha_masters.node.contract.pools import Pools, same_template
 from ha_masters.node.planner.pools.drain import remaining
 from ha_masters.node.planner.pools.ledger import Wait, Workload
 from ha_masters.node.planner.pools.place import Place, unknown_places
@@ -99,8 +99,8 @@ class Starts:
                 abandoned = place.abandoned(wait)
                 if abandoned and (place.suspect(machine) or self._fails_on(machine, node)):
                     continue  # Its replacement is the way to recover.
-                if self._fails_on(machine, node) and not self._serves(machine):
-                    continue  # It may be left from a bad template, and its drain costs no ready pod.
+                if self._fails_on(machine, node) and self._is_leftover(machine, wait):
+                    continue
                 if abandoned or node in self._overdue or wait.group != place.zone.group:
                     return f"waiting for the workloads of {node} to be ready again"
                 slots.add(node)
@@ -125,8 +125,12 @@ class Starts:
         unready = {pod.serves for pod in self._seen.on(machine.name) if not pod.ready}
         return node in self._overdue and not unready.isdisjoint(self._waits[node].ready)
 
-    def _serves(self, machine: Machine) -> bool:
-        return any(pod.ready for pod in remaining(machine, self._seen))
+    def _is_leftover(self, machine: Machine, wait: Wait) -> bool:
+        """Returns whether the machine runs no ready pod, and has another template than the node on which the awaited pods
+        were ready. An abandoned rollout has left it, so a revert has to replace it before those pods can recover.
+        """
+        third = bool(wait.former) and not same_template(machine.template, wait.former)
+        return third and not any(pod.ready for pod in remaining(machine, self._seen))
 
     def _uses(self, machine: Machine) -> tuple[Counter[str], set[Workload]]:
         """Returns the evictions that the machine's drain still needs, by budget, and its workloads that have no budget."""

@@ -192,7 +192,9 @@ def test_which_claims_outlive_their_pods(claim, lasts):
 
 def test_the_ledger_can_be_exchanged_with_the_previous_release():
     own, custom = Workload("a", "StatefulSet", "db", "db"), Workload("a", "Queue", "q", "q", "example.com/v1")
-    ledger = Ledger({"n": Wait("g", "t", 1, {own: 2})}, held={"n": {custom: 3}}, vacated=("g",), observed=4)
+    ledger = Ledger(
+        {"n": Wait("g", "t", 1, {own: 2}, "s")}, held={"n": {custom: 3}}, vacated=("g",), observed=4
+    )
     assert Ledger.parse(ledger.to_json()) == ledger
     [wait] = json.loads(ledger.to_json())["waits"]
     assert wait["workloads"][0].pop("apiVersion") == ""
