@@ -106,6 +106,7 @@ class Referee:
     def cordon(self, node):
         world, (pool, zone) = self.world, self.world.place(node)
         world.tell(f"    cordon {node}")
+        self.templates[node] = world.vms[node].template
         if self.replaces(node):
             held = sorted(app for app, where in self.stopped if where == node)
             require(not held, "W6 stays stopped", f"the rollout had stopped for {held} on {node}")
@@ -122,7 +123,6 @@ class Referee:
             others = ({each.group for each in pool.zones} | self.vacated) - {zone.group}
             short = sorted(filter(self._lacks_nodes, others))
             require(not short, "W1 one zone at a time", f"{short} lack nodes")
-        self.templates[node] = world.vms[node].template
         if self.replaces(node):
             owed = {where for _, where in self.evicted if where.split("-")[1] == pool.name} - {node}
             if not any(world.is_ready(pod) for pod in world.pods() if pod.node == node):
