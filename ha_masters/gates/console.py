@@ -7,7 +7,7 @@ Only known `ha-masters:` lines count: other programs may print secrets there. `n
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 LONGEST: Final = 600
@@ -32,9 +32,12 @@ that doesn't register.
 
 @dataclass(frozen=True, slots=True)
 class Boot:
-    """`line` is the one that describes the VM best; empty if it has printed none."""
+    """`line` is the one that describes the VM best; empty if it has printed none. `failed_attempts` counts the setups that
+    have ended with a failure.
+    """
 
     line: str = ""
+    failed_attempts: int = field(default=0, compare=False)
 
     @property
     def failing(self) -> bool:
@@ -55,5 +58,6 @@ def boot(console: str) -> Boot:
         line = _UNPRINTABLE.sub("", ours[1]).strip()[:LONGEST].rstrip(".")
         decides = any(kind.match(line) for kind in (_FAILURE, _ATTEMPT, _READY))
         if decides or (_UNDECIDED.match(line) and not found.failing):
-            found = Boot(line)
+            failed = found.working and bool(_FAILURE.match(line))
+            found = Boot(line, found.failed_attempts + failed)
     return found

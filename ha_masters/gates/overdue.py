@@ -39,6 +39,7 @@ class OverdueVms:
         self._reader, self._clock = reader, clock
         self._due: dict[str, float] = {}
         self._boots: Mapping[str, Outcome] = {}
+        self._failed: dict[str, int] = {}
         self._read_at = float("-inf")
 
     def explained(self, verdict: Verdict) -> Verdict:
@@ -53,6 +54,7 @@ class OverdueVms:
             reads = {vm.name: partial(self._read, vm) for vm in late}
             self._boots, self._read_at = side_by_side(reads, READ_DEADLINE_SECONDS), now
         known = [vm for vm in late if self._boots.get(vm.name) is not None]
+        self._failed = {vm.name: self._failed.get(vm.name, self._boot(vm).failed_attempts) for vm in known}
         if not known:
             return verdict
         lost = [vm for vm in known if self._is_lost(vm, now)]
@@ -60,9 +62,8 @@ class OverdueVms:
         verdict = replace(verdict, reason=verdict.reason + _quote(name, self._boots[name], verdict.reason))
         if not lost:
             return verdict
-        return replace(
-            verdict, stuck=True, patience=min(FAILING_SECONDS, verdict.patience or FAILING_SECONDS)
-        )
+        patience = min(FAILING_SECONDS, verdict.patience or FAILING_SECONDS)
+        return replace(verdict, stuck=True, patience=0.0 if self._has_retried(lost[0]) else patience)
 
     def _read(self, vm: Awaited) -> Boot | None:
         """Returns None for a VM of a former template. This update replaces it, so its failure doesn't count."""
@@ -74,6 +75,12 @@ class OverdueVms:
     def _boot(self, vm: Awaited) -> Boot:
         found = self._boots[vm.name]
         return found if isinstance(found, Boot) else Boot()
+
+    def _has_retried(self, vm: Awaited) -> bool:
+        """Returns whether a whole attempt has failed while this gate watched. Attempts may follow each other so quickly
+        that no failure stays the console's last word for long.
+        """
+        return self._boot(vm).failed_attempts >= self._failed[vm.name] + 2
 
     def _is_lost(self, vm: Awaited, now: float) -> bool:
         found = self._boot(vm)

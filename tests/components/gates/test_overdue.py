@@ -97,6 +97,14 @@ CANNOT_JOIN = {
     "rejected identity": (set_up(60, (61, REJECTED)), REJECTED),
     "no access to the bucket": ([(at, NO_AGENT) for at in range(30, 4000, 5)], NO_AGENT),
     "downloads time out": (attempts(VM, NO_NAT, FETCH_SECONDS), NO_NAT),
+    "attempts follow each other quickly": (
+        [
+            line
+            for at in range(30, 4000, 30)
+            for line in ((at, f"{VM} is being set up"), (at + 15, f"{VM}: {NO_NAT}"))
+        ],
+        NO_NAT,
+    ),
     "startupScript fails": (attempts(VM, "the pool's startupScript failed", 5), "startupScript failed"),
 }
 
