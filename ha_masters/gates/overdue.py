@@ -39,22 +39,23 @@ class OverdueVms:
         self._reader, self._clock = reader, clock
         self._due: dict[str, float] = {}
         self._boots: Mapping[str, Outcome] = {}
+        self._overdue: dict[str, float] = {}
         self._failed: dict[str, int] = {}
         self._read_at = float("-inf")
 
     def explained(self, verdict: Verdict) -> Verdict:
         """Returns the verdict with one VM's line, preferably that of a VM that fails. It never raises."""
         now = self._clock()
-        self._due = {
-            vm.name: self._due.get(vm.name, now if vm.overdue else now + NOT_JOINED_SECONDS)
-            for vm in verdict.awaited
-        }
+        # A verdict names no worker while the status is stale. That must not restart the watch.
+        self._overdue = {vm.name: now for vm in verdict.awaited if vm.overdue} | self._overdue
+        due = self._due | self._overdue
+        self._due = {vm.name: due.get(vm.name, now + NOT_JOINED_SECONDS) for vm in verdict.awaited}
         late = [vm for vm in verdict.awaited if now >= self._due[vm.name]]
         if late and now - self._read_at >= READ_EVERY_SECONDS:
             reads = {vm.name: partial(self._read, vm) for vm in late}
             self._boots, self._read_at = side_by_side(reads, READ_DEADLINE_SECONDS), now
         known = [vm for vm in late if self._boots.get(vm.name) is not None]
-        self._failed = {vm.name: self._failed.get(vm.name, self._boot(vm).failed_attempts) for vm in known}
+        self._failed = {vm.name: self._boot(vm).failed_attempts for vm in known} | self._failed
         if not known:
             return verdict
         lost = [vm for vm in known if self._is_lost(vm, now)]

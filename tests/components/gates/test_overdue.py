@@ -55,9 +55,11 @@ class Update:
         monkeypatch.setattr(checks, "_reader", lambda _: self.reader)
         monkeypatch.setattr(checks, "time", SimpleNamespace(monotonic=self.time, sleep=self.time.pause))
 
-    def worker(self, lines, ready_at=NEVER, *, age=0, joined=False, former=None, **zone):
+    def worker(self, lines, ready_at=NEVER, *, age=0, joined=False, former=None, gaps=False, **zone):
         def status():
             now = self.time.now + age
+            if gaps and now % 100 > 90:
+                return ClusterStatus({})
             late = replace(BOOTING, unready=(UnreadyNode(VM, int(now), joined),), **zone)
             return seen(PoolsView("9", (BATCH if now >= ready_at else late, WEB)))
 
@@ -167,6 +169,11 @@ def test_an_autoscaled_pool_fails_only_below_its_minimum_or_in_a_rollout(ready, 
 def test_a_failing_worker_of_an_unchanged_pool_is_a_warning(update, capsys):
     assert update.worker([(0, REJECTED)], age=500, former={"pools": pools(web="old")}) == ""
     assert "warning: Node pools that this update does not change" in capsys.readouterr().out
+
+
+def test_gaps_in_the_status_do_not_restart_the_watch(update):
+    assert REJECTED in update.worker([(60, REJECTED)], gaps=True)
+    assert update.time.now <= AIM
 
 
 def test_a_node_that_is_not_repaired_fails_the_update(update):
