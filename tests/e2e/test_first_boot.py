@@ -70,7 +70,7 @@ def test_what_is_published_is_pinned_by_its_digest(life: Site) -> None:
     """The lab's builds aren't those of the release, and whoever pins one is told so."""
     said = outside(life, "-m", "admin", "pin", "--etcd", ETCD, "--without-signatures")
     assert life.stack.config["artifacts"]["images"]["etcd"].partition("@")[2] in said
-    assert f"What is published differs from what is known of etcd {ETCD}-0." in said
+    assert f"The published digests of etcd {ETCD}-0 differ from the pinned ones." in said
 
 
 def outside(life: Site, *arguments: str) -> str:
